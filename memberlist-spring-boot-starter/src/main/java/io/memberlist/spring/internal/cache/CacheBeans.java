@@ -67,7 +67,7 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
     if (given instanceof Intercepted proxy) {
       Proxies.copyFields(proxy);
     } else if (caches.intercept(bean) != bean) {
-      warnOfMissingProxy(name); // The cache got its name only after it was injected.
+      warnOfMissingProxy(name, bean); // The cache got its name only after it was injected.
     }
     return bean; // Spring puts the early reference in its place.
   }
@@ -85,7 +85,7 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
       if (standsIn(proxy, type, name)) {
         return proxy;
       }
-      warnOfMissingProxy(name);
+      warnOfMissingProxy(name, bean);
       return bean;
     }
     if (type.isInstance(proxy) && ProxyLimits.mayReadStaleFields(type)) {
@@ -120,13 +120,14 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
         : actual;
   }
 
-  private void warnOfMissingProxy(String name) {
+  private void warnOfMissingProxy(String name, Object bean) {
     if (cachesWithoutProxy.add(name)) {
       log.warn(
           "The cache bean '{}' cannot have a proxy, so an evict on the bean itself is not sent to"
               + " other members; those of annotations are. Take the cache from its CacheManager to"
-              + " evict, or make its class and methods non-final",
-          name);
+              + " evict, or {}",
+          name,
+          Proxies.remedy(ClassUtils.getUserClass(bean)));
     }
   }
 }

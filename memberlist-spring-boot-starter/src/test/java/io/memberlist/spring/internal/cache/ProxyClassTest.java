@@ -52,6 +52,14 @@ class ProxyClassTest {
     }
   }
 
+  static class Reported extends SimpleCacheManager {
+    record Report(Reported manager) {
+      boolean has(String name) {
+        return manager.lookupCache(name) != null;
+      }
+    }
+  }
+
   private static boolean isFinal(Field field) {
     return Modifier.isFinal(field.getModifiers());
   }
@@ -129,6 +137,7 @@ class ProxyClassTest {
 
     assertThat(((Peeking) proxy(peeking, WARN)).has("prices")).isTrue();
     assertThat(((Tenants) proxy(new Tenants(), WARN)).names).containsExactly("acme");
+    assertThat(new Reported.Report((Reported) proxy(new Reported(), WARN)).has("any")).isFalse();
   }
 
   @Test
