@@ -1,4 +1,4 @@
-package io.memberlist.spring.cluster;
+package io.memberlist.spring.internal.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +9,8 @@ import io.memberlist.cluster.request.Answer;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.NodeDecorator;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
+import io.memberlist.spring.cluster.ClusterEvent;
+import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.request.ClusterRequest;
 import io.memberlist.spring.request.ClusterRequestHandler;
 import io.memberlist.spring.request.ClusterRequests;
