@@ -121,8 +121,8 @@ class ReadmeStartTest {
     var sources =
         List.of(APPLICATION, "package orders;" + SnippetsTest.source("Snippets", snippets));
     assertThat(Javac.errors(sources, classes)).isEmpty();
-    Files.writeString(
-        classes.resolve("application.yml"), firstBlock("yaml").replace("localhost", host));
+    var settings = blocks("yaml", README).collect(joining());
+    Files.writeString(classes.resolve("application.yml"), settings.replace("localhost", host));
 
     var manifest = new Manifest();
     var attributes = manifest.getMainAttributes();

@@ -82,18 +82,19 @@ class ReadmeTableTest {
   void aRowWorksWithTheNameTheSeedAndTheKey(String row) throws IOException {
     assertThat(APPLICATIONS).containsKey(row);
     var application = APPLICATIONS.get(row);
-    var yaml = firstYaml().replaceAll(".*cache-eviction.*\n", "");
     var property = row.contains("=") ? List.of("--" + row) : List.<String>of();
 
-    try (var context = start(yaml, application, property)) {
+    try (var context = start(firstYaml(), application, property)) {
       var effect = context.getBean(application);
       await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(effect);
     }
   }
 
   @Test
-  void theFirstExampleStartsAnApplicationThatHasNoCacheYet() throws IOException {
-    try (var context = start(firstYaml(), Object.class, List.of())) {
+  void cacheEvictionStartsInAnApplicationThatHasNoCacheYet() throws IOException {
+    var eviction = List.of("--memberlist.cache-eviction.enabled=true");
+
+    try (var context = start(firstYaml(), Object.class, eviction)) {
       assertThat(context.getBean(Memberlist.class).keyring().orElseThrow().size()).isEqualTo(1);
     }
   }
