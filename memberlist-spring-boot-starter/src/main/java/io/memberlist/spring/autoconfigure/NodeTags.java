@@ -1,10 +1,14 @@
 package io.memberlist.spring.autoconfigure;
 
+import static io.memberlist.Memberlist.Status.RUNNING;
+
 import io.memberlist.Memberlist;
 import io.memberlist.NodeMetadataException;
 import io.memberlist.Tags;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
 import io.memberlist.spring.discovery.ServiceTags;
-import io.memberlist.spring.internal.lifecycle.UnannouncedTags;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -45,7 +49,9 @@ public final class NodeTags {
   private volatile boolean replaced;
 
   // Transient, so that a JSON mapper that reads fields does not reach the node.
-  private transient @Nullable UnannouncedTags unannounced;
+  private transient @Nullable Memberlist watched;
+  private transient @Nullable Channel timers;
+  private transient Channel.@Nullable Timer warning;
 
   /** Creates an instance with the given initial application tags. */
   NodeTags(Map<String, String> tags) {
@@ -85,7 +91,7 @@ public final class NodeTags {
         value, () -> "Tag '" + name + "' needs a value; call remove to drop it.");
     requireNotReserved(name);
     var before = application.put(name, value);
-    reportUnannounced();
+    updateWarning();
     return before;
   }
 
@@ -97,22 +103,41 @@ public final class NodeTags {
    */
   public synchronized @Nullable String remove(String name) {
     var before = application.remove(name);
-    reportUnannounced();
+    updateWarning();
     return before;
   }
 
   /** Sets the node on whose clock a change that is not announced causes a warning. */
   synchronized void announcedBy(Memberlist node) {
-    unannounced = new UnannouncedTags(node);
+    watched = node;
   }
 
-  private void reportUnannounced() {
-    var announced = accepted;
-    if (unannounced != null && announced != null) {
-      var names = new TreeSet<>(application.keySet());
-      names.addAll(announced.keySet());
-      names.removeIf(name -> Objects.equals(application.get(name), announced.get(name)));
-      unannounced.update(List.copyOf(names));
+  /** Starts the warning's timer at the first unannounced change, and cancels it if none is left. */
+  private void updateWarning() {
+    boolean announced = accepted == null || accepted.equals(application);
+    if (announced && warning != null) {
+      warning.cancel();
+      warning = null;
+    } else if (!announced && warning == null && watched != null && watched.status() == RUNNING) {
+      try {
+        timers = timers != null ? timers : watched.channel("memberlist.tags", ChannelHandler.NONE);
+        warning = timers.schedule(Duration.ofSeconds(30), this::warnOnce);
+      } catch (IllegalStateException | UnsupportedOperationException e) {
+        watched = null; // A decorated node may offer no channels.
+      }
+    }
+  }
+
+  private synchronized void warnOnce() {
+    var last = Objects.requireNonNull(accepted);
+    var names = new TreeSet<>(application.keySet());
+    names.addAll(last.keySet());
+    names.removeIf(name -> Objects.equals(application.get(name), last.get(name)));
+    if (!names.isEmpty() && watched != null && watched.status() == RUNNING) {
+      watched = null;
+      var text = "Changes to the tags {} have not been announced for 30 s: call {}";
+      LoggerFactory.getLogger("io.memberlist.spring.discovery")
+          .warn(text, names, "Memberlist.updateNode after NodeTags.put or remove");
     }
   }
 
@@ -221,7 +246,7 @@ public final class NodeTags {
       }
       throw e;
     } finally {
-      reportUnannounced();
+      updateWarning();
     }
   }
 
