@@ -3,6 +3,7 @@ package io.memberlist.internal.driver;
 import io.memberlist.Config;
 import io.memberlist.Node;
 import io.memberlist.Problem;
+import io.memberlist.internal.guard.AsyncLog;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.Logs;
@@ -192,7 +193,8 @@ final class ThreadedSession implements Session {
     watchdog.pollDroppedPackets();
     watchdog.logNewProblems();
     runtime.scheduleAddressCheck();
-    return !watchdog.isIdle() || runtime.addressMonitor.needsPolling();
+    boolean reported = AsyncLog.tryReportShortage();
+    return !reported || !watchdog.isIdle() || runtime.addressMonitor.needsPolling();
   }
 
   @Override

@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
  * <p>An appender can block on a slow disk, or for ever on a pipe that nobody reads. If the protocol
  * thread waited for it, peers would declare the node dead. A caller therefore waits at most 200 ms
  * for its line, which keeps lines in order with the application's. After one timeout, callers stop
- * waiting until the writer has caught up. Lines that overflow the queue are counted and dropped.
+ * waiting until the writer has caught up. Lines that overflow the queue are counted and dropped,
+ * and so are those for which the writer's thread cannot be created.
  */
 public final class AsyncLog {
 
@@ -24,6 +25,7 @@ public final class AsyncLog {
 
   private static final ThreadLocal<Boolean> ENABLED = ThreadLocal.withInitial(() -> false);
   private static final AtomicLong DROPPED = new AtomicLong();
+  private static final AtomicLong DROPPED_IN_SHORTAGE = new AtomicLong();
 
   /** All nodes of the JVM share this thread, which ends when it is idle. */
   private static final ThreadPoolExecutor WRITER =
@@ -70,6 +72,9 @@ public final class AsyncLog {
       slow = true;
     } catch (RejectedExecutionException e) {
       DROPPED.incrementAndGet();
+    } catch (OutOfMemoryError e) {
+      // The caller must go on. It must not write the line itself, because the appender may block.
+      DROPPED_IN_SHORTAGE.incrementAndGet();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException e) {
@@ -94,6 +99,35 @@ public final class AsyncLog {
         LoggerFactory.getLogger("io.memberlist.state")
             .warn("{} log lines were dropped because the appender was too slow", dropped);
       }
+      logShortage();
+    }
+  }
+
+  /**
+   * Has the writer log how many lines a shortage of threads has cost, because no further line may
+   * follow for a long time. Does not wait.
+   *
+   * @return false if there is still no thread, so that the caller has to try again
+   */
+  public static boolean tryReportShortage() {
+    try {
+      if (DROPPED_IN_SHORTAGE.get() > 0) {
+        var unused = WRITER.submit(AsyncLog::logShortage);
+      }
+      return true;
+    } catch (RejectedExecutionException | OutOfMemoryError e) {
+      return false;
+    }
+  }
+
+  private static void logShortage() {
+    long dropped = DROPPED_IN_SHORTAGE.getAndSet(0);
+    if (dropped > 0) {
+      LoggerFactory.getLogger("io.memberlist.state")
+          .warn(
+              "{} log lines were dropped because the JVM could not create a thread. Check the limit"
+                  + " of processes, and the memory",
+              dropped);
     }
   }
 }
