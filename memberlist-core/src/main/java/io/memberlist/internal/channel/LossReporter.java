@@ -39,6 +39,7 @@ final class LossReporter {
    */
   private static final long MARGIN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+  private static final long WORKER_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long STILL_AWAY = Long.MAX_VALUE;
 
   private record Absence(long from, long until) {
@@ -92,7 +93,7 @@ final class LossReporter {
     logIfForgot();
     // Send from a worker: the caller is the protocol thread, which must not take the sender's lock.
     if (!missed.isEmpty()) {
-      host.execute(() -> missed.forEach(link -> report(link, node.name())));
+      onWorker(() -> missed.forEach(link -> report(link, node.name())));
     }
   }
 
@@ -114,7 +115,14 @@ final class LossReporter {
     }
     logIfForgot();
     if (!returned.isEmpty()) {
-      host.execute(() -> returned.forEach(name -> report(link, name)));
+      onWorker(() -> returned.forEach(name -> report(link, name)));
+    }
+  }
+
+  /** Tries until there is a worker, because nothing else would repeat these reports. */
+  private void onWorker(Runnable reports) {
+    if (!host.execute(reports)) {
+      host.scheduleAt(host.uptime() + WORKER_RETRY_NANOS, () -> onWorker(reports));
     }
   }
 

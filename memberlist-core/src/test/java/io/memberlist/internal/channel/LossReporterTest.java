@@ -63,6 +63,20 @@ class LossReporterTest {
   }
 
   @Test
+  void aReportWaitsForAWorker() {
+    sendDuringACut();
+    crash();
+    witnesses.forEach(witness -> witness.withoutWorkers = true);
+    heal();
+    network.runSeconds(10);
+
+    witnesses.forEach(witness -> witness.withoutWorkers = false);
+    network.runSeconds(2);
+
+    assertThat(away.heard).containsExactly("s!SENDER_FAILED");
+  }
+
+  @Test
   void aGracefulStopIsReported() {
     sendDuringACut();
     sender.stop();
