@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -176,25 +177,45 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
   }
 
   /** A name with a line break is left out, because its first part would be read as a seed. */
-  private synchronized void put(Node node) {
+  private void put(Node node) {
     var line = node.name() + "/" + node.addressText();
-    if (!node.name().equals(localName)
-        && line.lines().count() == 1
-        && !line.equals(lines.put(node.name(), line))) {
-      scheduleWrite();
-    }
+    change(
+        () ->
+            !node.name().equals(localName)
+                && line.lines().count() == 1
+                && !line.equals(lines.put(node.name(), line)));
   }
 
-  private synchronized void remove(Node node) {
-    if (lines.remove(node.name()) != null) {
-      scheduleWrite();
-    }
+  private void remove(Node node) {
+    change(() -> lines.remove(node.name()) != null);
   }
 
-  private void scheduleWrite() {
-    if (!dirty && !closed) {
+  /** Applies an edit, which returns whether it has changed the lines. */
+  private void change(BooleanSupplier edit) {
+    synchronized (this) {
+      if (!edit.getAsBoolean() || dirty || closed) {
+        return;
+      }
       dirty = true;
-      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(this::write);
+    }
+    scheduleWrite();
+  }
+
+  /** Writes at once if the JDK cannot start its timer thread, so the caller must hold no lock. */
+  private void scheduleWrite() {
+    try {
+      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, this::startWrite).execute(this::write);
+    } catch (OutOfMemoryError noThread) {
+      write();
+    }
+  }
+
+  /** Runs on the JDK's timer thread, which is shared and so must not wait for a disk. */
+  private void startWrite(Runnable write) {
+    try {
+      new CompletableFuture<>().defaultExecutor().execute(write);
+    } catch (OutOfMemoryError noThread) {
+      scheduleWrite();
     }
   }
 
