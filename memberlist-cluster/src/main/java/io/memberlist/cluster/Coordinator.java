@@ -5,6 +5,7 @@ import io.memberlist.cluster.internal.coordinator.CoordinatorSettings;
 import io.memberlist.cluster.internal.coordinator.Election;
 import io.memberlist.cluster.internal.coordinator.JobView;
 import io.memberlist.cluster.internal.coordinator.Period;
+import io.memberlist.cluster.internal.handoff.HandOff;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -35,6 +36,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The instances are the members that have built a coordinator; a node can have one per
  * {@linkplain Builder#name name}. All methods may be called from any thread, and none blocks.
+ *
+ * <p>If a callback that gets a {@link Turn} throws a {@code RuntimeException}, the turn is closed
+ * and the work counts as skipped. After an {@code Error} the turn stays open, because a pool that
+ * cannot create a thread may still run the work later.
  */
 public final class Coordinator implements AutoCloseable {
 
@@ -96,7 +101,8 @@ public final class Coordinator implements AutoCloseable {
   public void runOnce(String job, Instant due, Executor executor, Runnable work) {
     Consumer<Turn> run =
         turn ->
-            executor.execute(
+            HandOff.to(
+                executor,
                 () -> {
                   try (turn) {
                     election.run(job, work);
@@ -275,7 +281,7 @@ public final class Coordinator implements AutoCloseable {
      *     {@link #runOnce} or {@link #due} if it has that job
      */
     public Builder missed(Executor executor, BiConsumer<String, Instant> jobs) {
-      missed = (job, due) -> executor.execute(() -> jobs.accept(job, due));
+      missed = (job, due) -> HandOff.to(executor, () -> jobs.accept(job, due));
       return this;
     }
 
@@ -317,7 +323,7 @@ public final class Coordinator implements AutoCloseable {
      * @param executor calls the listener, in order and on another thread than the caller's
      */
     public Builder listener(Executor executor, Consumer<Boolean> changes) {
-      listener = held -> executor.execute(() -> changes.accept(held));
+      listener = held -> HandOff.to(executor, () -> changes.accept(held));
       return this;
     }
 

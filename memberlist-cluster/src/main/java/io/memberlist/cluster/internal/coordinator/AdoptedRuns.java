@@ -4,6 +4,7 @@ import static io.memberlist.UntrustedText.escape;
 
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Waiting;
+import io.memberlist.cluster.internal.handoff.NoThreadException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -99,6 +100,11 @@ final class AdoptedRuns {
       time.askedAt = now;
       try {
         application.accept(time.job, Instant.ofEpochMilli(time.due));
+      } catch (NoThreadException e) {
+        Election.LOG.warn(
+            "Could not yet ask the application to make up for {}: {}",
+            escape(time.job),
+            e.getMessage());
       } catch (RuntimeException e) {
         Election.LOG.warn("Could not ask the application to make up for {}", escape(time.job), e);
         return false;
