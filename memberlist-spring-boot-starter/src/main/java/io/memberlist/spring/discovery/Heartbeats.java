@@ -17,6 +17,8 @@ import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
@@ -35,6 +37,8 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 @Internal
 public final class Heartbeats
     implements ApplicationListener<MemberlistEvent>, AutoCloseable, AopInfrastructureBean {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 
   private static final long MIN_INTERVAL_MILLIS = 100;
 
@@ -84,6 +88,12 @@ public final class Heartbeats
         && (hasListener || Listeners.exist(publisher, HeartbeatEvent.class))) {
       hasListener = true;
       sequence = event.getSequence();
+      scheduleChecks();
+    }
+  }
+
+  private void scheduleChecks() {
+    try {
       if (checkScheduled.compareAndSet(false, true)) {
         timer.schedule(this::publishIfChanged, MIN_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
       }
@@ -94,6 +104,10 @@ public final class Heartbeats
             EXPIRY_CHECK_SECONDS,
             TimeUnit.SECONDS);
       }
+    } catch (OutOfMemoryError noThread) {
+      // Throwing would keep the event from the listeners that come after this one.
+      checkScheduled.set(false);
+      log.warn("A HeartbeatEvent waits for the next change of a member: {}", noThread.toString());
     }
   }
 

@@ -114,7 +114,13 @@ final class PageClient {
     if (!writing) {
       writing = true;
       lastProgressAt = now;
-      writers.execute(this::drain);
+      try {
+        writers.execute(this::drain);
+      } catch (OutOfMemoryError noThread) {
+        // The pool has no queue, so nobody will write. The browser reconnects, and catches up.
+        writing = false;
+        abort();
+      }
     }
   }
 

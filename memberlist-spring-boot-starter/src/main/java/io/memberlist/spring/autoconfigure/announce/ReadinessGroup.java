@@ -1,5 +1,7 @@
 package io.memberlist.spring.autoconfigure.announce;
 
+import io.memberlist.cluster.internal.handoff.HandOff;
+import io.memberlist.cluster.internal.handoff.NoThreadException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
@@ -31,7 +33,9 @@ final class ReadinessGroup {
   private final Supplier<@Nullable String> status;
   private final Supplier<Duration> interval;
   private final Runnable onChange;
-  private final Thread thread;
+  private final ThreadFactory threads;
+  private boolean started;
+  private boolean warned;
   private volatile boolean up;
   private volatile boolean stopped;
 
@@ -47,7 +51,7 @@ final class ReadinessGroup {
     this.status = status;
     this.interval = interval;
     this.onChange = onChange;
-    thread = threads.newThread(this::run);
+    this.threads = threads;
   }
 
   /**
@@ -67,8 +71,24 @@ final class ReadinessGroup {
     return up;
   }
 
-  void start() {
-    thread.start();
+  /** Begins the checks unless that has been done. Returns false if there is no thread for them. */
+  synchronized boolean tryStart() {
+    try {
+      if (!started && !stopped) {
+        HandOff.to(body -> threads.newThread(body).start(), this::run);
+        started = true;
+      }
+      return true;
+    } catch (NoThreadException e) {
+      if (!warned) {
+        warned = true;
+        log.warn(
+            "The readiness group cannot be checked yet, so this instance gets no calls by name and"
+                + " owns no keys: {}",
+            e.getMessage());
+      }
+      return false;
+    }
   }
 
   /** Lets a running check finish, because an interrupt may close a connection that it borrowed. */

@@ -51,6 +51,7 @@ public final class ServiceAnnouncement
   private final ApplicationContext context;
   private final CallAddress address;
   private final NeverReady neverReady = new NeverReady();
+  private final ReadinessRetry retry = new ReadinessRetry();
   private volatile MemberlistDiscoveryProperties properties;
   private volatile Supplier<@Nullable String> alias = () -> null;
   private volatile @Nullable ReadinessGroup group;
@@ -113,6 +114,7 @@ public final class ServiceAnnouncement
           .ifUnique(availability -> availability.onApplicationEvent(event));
     }
     follow(ready);
+    startChecks();
     update();
   }
 
@@ -129,16 +131,22 @@ public final class ServiceAnnouncement
       }
     } else if (running == null) {
       var node = runningNode();
-      running =
+      group =
           new ReadinessGroup(
               () -> HealthGroups.status(context, "readiness"),
               () -> properties.getReadinessInterval(),
               this::update,
               WorkerThreads.of(environment, node == null ? "node" : node.name(), "readiness"));
-      group = running;
-      running.start();
     }
     accepting = ready;
+  }
+
+  /** Starts the checks of a new group, which stays down for as long as it gets no thread. */
+  private void startChecks() {
+    var checked = group;
+    if (checked != null && !checked.tryStart() && runningNode() != null) {
+      memberlist.ifUnique(node -> retry.schedule(node, this::startChecks));
+    }
   }
 
   /** Announces the given properties from now on, unless the tags have no room for them. */
@@ -160,6 +168,7 @@ public final class ServiceAnnouncement
       follow(accepting);
       changed |= setTags(local);
     }
+    startChecks();
     if (changed) {
       memberlist.ifUnique(ServiceAnnouncement::broadcast);
     }
@@ -177,6 +186,7 @@ public final class ServiceAnnouncement
     if (properties.isFollowReadiness() && port > 0) {
       neverReady.watch(node);
     }
+    startChecks(); // A stop of the node drops the timer of a retry.
   }
 
   /** Stops checking the readiness group. */

@@ -7,6 +7,8 @@ import io.memberlist.cluster.Job;
 import io.memberlist.cluster.internal.coordinator.Election;
 import io.memberlist.cluster.internal.coordinator.JobView;
 import io.memberlist.cluster.internal.coordinator.Period;
+import io.memberlist.cluster.internal.handoff.HandOff;
+import io.memberlist.cluster.internal.handoff.NoThreadException;
 import io.memberlist.spring.internal.jobs.JobCall.Due;
 import io.memberlist.spring.internal.jobs.JobCall.Granted;
 import io.memberlist.spring.internal.jobs.JobRun.Cause;
@@ -280,19 +282,25 @@ public final class JobRunner {
 
   /** A scheduler with a concurrency limit blocks its caller, which must not be the election. */
   private Consumer<Turn> onScheduler(@Nullable Executor own, Consumer<Turn> late) {
-    return turn -> NEW_THREAD.execute(() -> submit(own, () -> late.accept(turn)));
+    return turn -> HandOff.to(NEW_THREAD, () -> submit(own, () -> late.accept(turn)));
   }
 
   private void submit(@Nullable Executor own, Runnable job) {
     try {
-      (own != null ? own : scheduler()).execute(job);
+      HandOff.to(own != null ? own : scheduler(), job);
+    } catch (NoThreadException e) {
+      runHere(job, "its scheduler was short of threads");
     } catch (RejectedExecutionException stopping) {
       // The scheduler has ended, but the hand-over waits for this job.
-      try {
-        decorator.decorate(job).run();
-      } catch (RuntimeException | Error e) {
-        JobGuard.log.error("A job failed while the application was stopping", e);
-      }
+      runHere(job, "the application was stopping");
+    }
+  }
+
+  private void runHere(Runnable job, String circumstance) {
+    try {
+      decorator.decorate(job).run();
+    } catch (RuntimeException | Error e) {
+      JobGuard.log.error("A job failed while " + circumstance, e);
     }
   }
 

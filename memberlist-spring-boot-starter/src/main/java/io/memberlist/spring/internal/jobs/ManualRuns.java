@@ -6,6 +6,8 @@ import io.memberlist.cluster.Job;
 import io.memberlist.cluster.RunNowException;
 import io.memberlist.cluster.RunNowException.Reason;
 import io.memberlist.cluster.internal.coordinator.JobView.AddedBy;
+import io.memberlist.cluster.internal.handoff.HandOff;
+import io.memberlist.cluster.internal.handoff.NoThreadException;
 import io.memberlist.cluster.internal.runnow.RunFailures;
 import io.memberlist.cluster.internal.runnow.RunRequests;
 import io.memberlist.internal.log.LogEvent.Level;
@@ -84,7 +86,7 @@ public final class ManualRuns implements SmartLifecycle {
                     failure instanceof RunNowException refusal ? report(job, refusal) : failure);
               }
             },
-            NEW_THREAD);
+            task -> HandOff.orRunHere(NEW_THREAD, task));
     return result;
   }
 
@@ -110,16 +112,23 @@ public final class ManualRuns implements SmartLifecycle {
         || running.putIfAbsent(job, run) != null) {
       return refuse(Reason.ALREADY_RUNNING, job, turn);
     }
-    NEW_THREAD.execute(
-        () -> {
-          JobGuard.log.info("Running {} on demand", job);
-          try {
-            method.accept(run);
-          } catch (RuntimeException | Error e) {
-            JobGuard.log.error("{} failed", job, e);
-          }
-        });
+    try {
+      HandOff.to(NEW_THREAD, () -> run(method, run));
+    } catch (NoThreadException e) {
+      run.close();
+      JobGuard.log.error("Could not run {} on demand: {}", job, e.getMessage());
+      return CompletableFuture.failedFuture(RunFailures.of(Reason.NO_INSTANCE, job, ""));
+    }
     return run.closed;
+  }
+
+  private static void run(Consumer<JobRun> method, JobRun run) {
+    JobGuard.log.info("Running {} on demand", run.job);
+    try {
+      method.accept(run);
+    } catch (RuntimeException | Error e) {
+      JobGuard.log.error("{} failed", run.job, e);
+    }
   }
 
   private void end(String job, Turn turn) {

@@ -1,5 +1,7 @@
 package io.memberlist.spring.internal.lifecycle;
 
+import io.memberlist.cluster.internal.handoff.HandOff;
+import io.memberlist.cluster.internal.handoff.NoThreadException;
 import io.memberlist.spring.internal.config.Durations;
 import io.memberlist.spring.internal.config.LocalPort;
 import java.util.List;
@@ -38,8 +40,7 @@ final class LoopbackSeeds {
         || !LocalPort.areLoopback(seeds)) {
       return;
     }
-    scheduled = true;
-    afterUsualStart.execute(
+    Runnable warning =
         () -> {
           if (stillAlone.getAsBoolean()) {
             log.warn(
@@ -52,6 +53,13 @@ final class LoopbackSeeds {
                 UNREACHABLE,
                 seeds);
           }
-        });
+        };
+    try {
+      HandOff.to(afterUsualStart, warning);
+      scheduled = true;
+    } catch (NoThreadException e) {
+      // An error here would end the attempts to join. The next failure tries again.
+      log.debug("The warning of loopback seeds is not scheduled yet", e);
+    }
   }
 }

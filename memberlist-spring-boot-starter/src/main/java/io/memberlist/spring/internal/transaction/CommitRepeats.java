@@ -1,5 +1,7 @@
 package io.memberlist.spring.internal.transaction;
 
+import io.memberlist.cluster.internal.handoff.HandOff;
+import io.memberlist.cluster.internal.handoff.NoThreadException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -203,7 +205,13 @@ public final class CommitRepeats<T> implements AutoCloseable {
   private void schedule() {
     if (!scheduled && !closed) {
       scheduled = true;
-      afterPause.execute(this::endPause);
+      try {
+        HandOff.to(afterPause, this::endPause);
+      } catch (NoThreadException e) {
+        // The commit must not fail. Without a timer to end a pause, each commit sends at once.
+        scheduled = false;
+        pausing = false;
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import ch.qos.logback.classic.Level;
@@ -44,6 +45,7 @@ class JoinLogTest {
   private final List<Runnable> afterThirtySeconds = new ArrayList<>();
   private final Memberlist node =
       Memberlist.of(Config.lan().name("a").bindAddr("127.0.0.1").bindPort(0).build());
+  private int missingThreads;
   private JoinTask task = taskOn(null);
 
   private JoinTask taskOn(CloudPlatform platform) {
@@ -56,7 +58,14 @@ class JoinLogTest {
         BeanUtils.instantiateClass(JoinBoard.class),
         Thread::new,
         () -> now,
-        new LoopbackSeeds(platform, afterThirtySeconds::add));
+        new LoopbackSeeds(platform, this::runAfterThirtySeconds));
+  }
+
+  private void runAfterThirtySeconds(Runnable warning) {
+    if (missingThreads-- > 0) {
+      throw new OutOfMemoryError("unable to create native thread");
+    }
+    afterThirtySeconds.add(warning);
   }
 
   @BeforeEach
@@ -122,6 +131,15 @@ class JoinLogTest {
   private List<String> warningsAfterThirtySeconds() {
     afterThirtySeconds.forEach(Runnable::run);
     return logged(Level.WARN);
+  }
+
+  @Test
+  void aShortageOfThreadsEndsNeitherTheAttemptsNorTheWarningOfALoopbackSeed() {
+    missingThreads = 1;
+
+    assertThat(catchThrowable(() -> findOnlyItself(CloudPlatform.KUBERNETES, "localhost")))
+        .isNull();
+    assertThat(warningsAfterThirtySeconds()).hasSize(1);
   }
 
   @ParameterizedTest

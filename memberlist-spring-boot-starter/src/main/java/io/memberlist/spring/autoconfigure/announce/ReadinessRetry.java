@@ -1,0 +1,36 @@
+package io.memberlist.spring.autoconfigure.announce;
+
+import io.memberlist.Memberlist;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Schedules a further attempt to start a {@link ReadinessGroup} that has got no thread. The timer
+ * is the node's, because that needs no new thread.
+ */
+final class ReadinessRetry {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
+
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private volatile @Nullable Channel timers;
+
+  /** The caller must hold no monitor, because a simulated node takes the simulator's lock here. */
+  void schedule(Memberlist node, Runnable attempt) {
+    try {
+      var open = timers;
+      if (open == null) {
+        open = node.channel("memberlist.readiness", ChannelHandler.NONE);
+        timers = open;
+      }
+      open.schedule(PAUSE, attempt);
+    } catch (IllegalStateException | UnsupportedOperationException e) {
+      log.debug("Another thread is opening the channel, or this node offers none", e);
+    }
+  }
+}
