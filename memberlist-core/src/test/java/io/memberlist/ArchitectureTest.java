@@ -6,7 +6,9 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +27,41 @@ class ArchitectureTest {
   private static JavaClasses classesBeside(Class<?> type) {
     var location = type.getProtectionDomain().getCodeSource().getLocation();
     return new ClassFileImporter().importUrl(location);
+  }
+
+  /**
+   * Before adding a class, decide what it does in a shortage of threads: see "A shortage of
+   * threads" in the architecture.
+   */
+  @Test
+  void onlyKnownClassesCreateThreads() {
+    var createsThreads =
+        Pattern.compile(
+                "java\\.lang\\.Thread\\.(<init>|of.*|startVirtualThread)|java\\.util\\.Timer\\.<init>"
+                    + "|java\\..*\\.(Executors\\.new.*|\\w*Pool\\w*\\.(<init>|commonPool))"
+                    + "|.*\\.new(Daemon)?Thread"
+                    + "|.*\\.(CompletableFuture\\.(.*Async|.*Timeout|.*Executor)|parallelStream)")
+            .asMatchPredicate();
+
+    var creators =
+        LIBRARY.stream()
+            .flatMap(type -> type.getAccessesFromSelf().stream())
+            .filter(to -> createsThreads.test(to.getTargetOwner().getName() + "." + to.getName()))
+            .map(access -> access.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", ""))
+            .distinct();
+
+    assertThat(creators)
+        .containsExactlyInAnyOrder(
+            "AsyncLog",
+            "Deadlines",
+            "Guard",
+            "MockTransport",
+            "NetTransport",
+            "PeersFile",
+            "RetryingJoin",
+            "StreamClient",
+            "StreamThreads",
+            "ThreadedSession");
   }
 
   static Stream<Arguments> rules() {

@@ -5,13 +5,17 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.ui.UiHub;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A feature can be read, changed and left out without the others. */
@@ -49,6 +53,65 @@ class ArchitectureTest {
           "cluster and internal.lifecycle",
           // MemberlistRequestsAutoConfiguration is beside ClusterRequests.
           "internal.request and request");
+
+  private static final Pattern CREATES_THREADS =
+      Pattern.compile(
+          "java\\.lang\\.Thread\\.(<init>|of.*|startVirtualThread)"
+              + "|java\\.util\\.Timer\\.<init>"
+              + "|java\\.util\\.concurrent\\.(Executors\\.new.*|\\w*Pool\\w*\\.(<init>|commonPool))"
+              + "|java\\.util\\.concurrent\\.CompletableFuture\\.(.*Async|.*Timeout|.*Executor)"
+              + "|.*\\.(newThread|newDaemonThread|parallelStream)"
+              + "|org\\.springframework\\..*(TaskExecutor|TaskScheduler)\\.<init>"
+              + "|reactor\\.core\\.scheduler\\.Schedulers\\..*");
+
+  /**
+   * The classes of the starter and the live page that create threads or pools. Before adding one,
+   * decide what it does in a shortage of threads: see "A shortage of threads" in the architecture,
+   * and give its feature a case in {@code ThreadShortageTest}.
+   */
+  private static final List<String> THREAD_CREATORS =
+      List.of(
+          "CommitRepeats",
+          "EventConnection",
+          "Heartbeats",
+          "JdbcSeeds",
+          "JobRunner",
+          "JoinTask",
+          "KeepAlive",
+          "ManualRuns",
+          "MemberlistAutoConfiguration",
+          "MemberlistCoordinator",
+          "MemberlistEventPublisher",
+          "MemberlistJdbcAutoConfiguration",
+          "MemberlistLifecycle",
+          "OldMemberQueues",
+          "OverviewFeed",
+          "OwnerRouting",
+          "ReadinessGroup",
+          "SchedulerDecorator",
+          "UiHub",
+          "WorkerThreads");
+
+  @Test
+  void onlyKnownClassesCreateThreads() {
+    var page =
+        new ClassFileImporter()
+            .importUrl(UiHub.class.getProtectionDomain().getCodeSource().getLocation());
+
+    var creators =
+        Stream.concat(page.stream(), STARTER.stream())
+            .filter(type -> type.getAccessesFromSelf().stream().anyMatch(this::createsThreads))
+            .map(type -> type.getName().replaceAll(".*\\.|\\$.*", ""))
+            .collect(toSet());
+
+    assertThat(creators).containsExactlyInAnyOrderElementsOf(THREAD_CREATORS);
+  }
+
+  private boolean createsThreads(JavaAccess<?> access) {
+    return CREATES_THREADS
+        .matcher(access.getTargetOwner().getName() + "." + access.getName())
+        .matches();
+  }
 
   @Test
   void featuresDoNotUseTheInternalsOfEachOther() {
