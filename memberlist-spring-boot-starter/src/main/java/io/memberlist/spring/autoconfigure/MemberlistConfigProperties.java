@@ -195,7 +195,10 @@ public abstract class MemberlistConfigProperties {
   /** Largest packet to send, 512B to 65507B. */
   private DataSize udpBufferSize = DataSize.ofBytes(1400);
 
-  /** Time after which a node at another address may take the name of a dead member; 0 for never. */
+  /**
+   * Time after which a node at another address may take the name of a dead member. With 0, it must
+   * wait until that member is forgotten, after gossip-to-the-dead-time.
+   */
   private Duration deadNodeReclaimTime = Duration.ofSeconds(10);
 
   /** Whether to refuse to send to an address without the name of its node. */

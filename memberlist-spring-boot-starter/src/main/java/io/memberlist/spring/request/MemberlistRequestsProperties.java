@@ -34,9 +34,9 @@ public class MemberlistRequestsProperties {
   private DataSize maxSize = DataSize.ofMegabytes(1);
 
   /**
-   * Maximum number of handlers that run at a time, up to 256. Unless this is 1, a request may
-   * exceed the limit if no handler of its type is running, so that one slow type cannot block the
-   * others.
+   * Maximum number of handlers that run at a time, up to 256. A handler with an open request of its
+   * own does not count. Unless this is 1, a request may exceed the limit if no handler of its type
+   * is running, so that one slow type cannot block the others.
    */
   private int handlers = 16;
 

@@ -28,7 +28,8 @@ class PropertiesTableTest {
   /** What stands in the rows: default and meaning. */
   private record Property(String value, String meaning) {
     static Property of(Map<String, Object> metadata) {
-      var description = metadata.get("description").toString().replace("|", "\\|");
+      var mark = metadata.containsKey("deprecation") ? "Deprecated. " : "";
+      var description = mark + metadata.get("description").toString().replace("|", "\\|");
       var value = metadata.get("defaultValue");
       var told = DEFAULT.matcher(description);
       if (told.matches()) {

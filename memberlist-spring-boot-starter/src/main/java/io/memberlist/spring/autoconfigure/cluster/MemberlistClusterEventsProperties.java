@@ -32,7 +32,7 @@ public class MemberlistClusterEventsProperties implements CheckedProperties {
 
   /**
    * Largest event in the old format of this library's earliest releases that this instance passes
-   * on by gossip.
+   * on by gossip. The value is clamped to between 1KB and 1500B.
    */
   private DataSize maxGossipSize = DataSize.ofKilobytes(1);
 
