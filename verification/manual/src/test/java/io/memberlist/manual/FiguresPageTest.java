@@ -64,6 +64,15 @@ class FiguresPageTest {
             " %s calls, against %s with Eureka and %s with".formatted(lost[0], lost[2], lost[3]));
   }
 
+  @Test
+  void theTimeForAKillComesWithItsConditions() {
+    var readme = Pages.read("../README.md").split("(?m)^## Figures$", 2)[1].split("(?m)^#", 2)[0];
+    var page = Pages.read("figures.md").split("(?m)^### Failures$", 2)[1].split("(?m)^#", 2)[0];
+
+    assertThat(List.of(readme, page))
+        .allSatisfy(text -> assertThat(text).contains("Envoy", "Windows", "limits.md#membership"));
+  }
+
   /** Returns the number with which each cell of a row of the page begins. */
   private static Object[] figures(String title) {
     return Pages.read("figures.md")

@@ -91,6 +91,12 @@ class ReferencesTest {
                     .startsWith("### What can fail silently"));
   }
 
+  @Test
+  void theLimitsBeginWithWhatEveryUserHas() {
+    assertThat(Pages.read("limits.md").lines().filter(line -> line.startsWith("## ")))
+        .startsWith("## Membership", "## Seeds", "## Security", "## Startup and shutdown");
+  }
+
   private static String target(MatchResult link) {
     return link.group(1) == null ? link.group(2) : link.group(1);
   }
