@@ -3,41 +3,84 @@ package io.memberlist;
 import java.util.List;
 
 /**
- * Listener for membership changes. Methods are called on the callbacks thread, one at a time and in
- * order, and may block or call any method of the node.
+ * A listener for membership changes, as the local node sees them. Register it with {@link
+ * Config.Builder#events}. Every method does nothing by default.
+ *
+ * <p>Except for {@link #notifyFailure}, the methods are called on one thread of the node, one at a
+ * time and in the order of the changes. They may block, and may call any method of the node. A slow
+ * call delays later events, but not failure detection. An exception is logged, and later events are
+ * still delivered.
+ *
+ * <p>Each {@link Node} is a snapshot from right after the change, so {@link Memberlist#members()}
+ * may already show a later state. If more than 8,192 events are waiting, further changes of the
+ * same node are merged: a join and a leave cancel out, for example, and a leave and a join become
+ * an update. The listener then misses intermediate states, but still ends up with the correct
+ * members.
  */
 public interface EventDelegate {
 
   /**
-   * Called when a node joins, or returns after failing or leaving. The first call is always for the
-   * local node.
+   * Called when a node joins, or returns after failing or leaving. The first call after each start
+   * is for the local node, and {@link Memberlist#start()} waits for it.
+   *
+   * <p>A member that restarts under the same name and address before its failure is detected causes
+   * neither a leave nor a join. It causes {@link #notifyUpdate} if its metadata has changed.
+   *
+   * @param node the node that is now a member
    */
   default void notifyJoin(Node node) {}
 
-  /** Called when a node fails or leaves; its state indicates which. */
+  /**
+   * Called when a node fails or leaves. That includes the local node when it {@linkplain
+   * Memberlist#leave leaves}, but not when it is only shut down.
+   *
+   * @param node the former member, whose state is {@link NodeState#DEAD} if it failed and {@link
+   *     NodeState#LEFT} if it left
+   */
   default void notifyLeave(Node node) {}
 
   /**
-   * Called when the metadata or versions of a live node change, and when the local node changes its
-   * address while it is alone. Any other node leaves or fails first, and joins again at its new
-   * address.
+   * Called when the metadata or versions of a member change, including the local node's, and when
+   * the local node changes its address while it is alone. Any other node leaves or fails first, and
+   * joins again at its new address.
+   *
+   * @param node the member with its new values
    */
   default void notifyUpdate(Node node) {}
 
   /**
-   * Called when a node is suspected of having failed.
+   * Called when a member is suspected of having failed. It remains a member until it is declared
+   * dead ({@link #notifyLeave}), and may recover instead ({@link #notifyRecover}).
    *
-   * @param accusers names of the nodes that could not reach it
+   * @param node the suspected member
+   * @param accusers the name of the node whose accusation began the suspicion here, which may be
+   *     the local node. Later accusers cause no call; {@link Memberlist#details} lists them
    */
   default void notifySuspect(Node node, List<String> accusers) {}
 
-  /** Called when a suspected node turns out to be alive. */
+  /**
+   * Called when a suspected member turns out to be alive. A node that returns after it was declared
+   * dead causes {@link #notifyJoin} instead.
+   *
+   * @param node the member, which is alive again
+   */
   default void notifyRecover(Node node) {}
 
-  /** Called when the record of a node that failed or left is removed. */
+  /**
+   * Called when a node that failed or left is removed from {@link Memberlist#allNodes()}. That
+   * happens some time after {@link Config#gossipToTheDeadTime()} has passed, or through {@link
+   * Memberlist#forget}.
+   *
+   * @param node the node as it was last known
+   */
   default void notifyReap(Node node) {}
 
-  /** Called when an attempt to reconnect ({@link Config#rejoin()}) reaches another node. */
+  /**
+   * Called when an automatic attempt to reconnect ({@link Config#rejoin()}) reaches another node.
+   * It is not called for {@link Memberlist#join}.
+   *
+   * @param result how many addresses responded, and why the others failed
+   */
   default void notifyRejoin(JoinResult result) {}
 
   /**
