@@ -3,7 +3,12 @@ package io.memberlist.spring.event;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.memberlist.Node;
 
-/** Published when a node at another address claims the name of an existing node. */
+/**
+ * Published when a node at another address claims the name of a known node. The claim is rejected.
+ * {@link #getNode()} is the node that this instance knows under the name, and {@link #getOther()}
+ * is the one at the other address. If this instance joins under a name that is taken, they are the
+ * local node and the name's owner.
+ */
 public class NodeConflictEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
 
@@ -21,7 +26,7 @@ public class NodeConflictEvent extends NodeEvent {
     this.other = other;
   }
 
-  /** Returns the rejected node. Only its name, address, port and metadata are known. */
+  /** Returns the node at the other address. Only its name, address, port and metadata are known. */
   @JsonProperty
   public Node getOther() {
     return other;

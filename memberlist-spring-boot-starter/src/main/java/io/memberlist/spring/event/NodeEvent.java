@@ -5,7 +5,19 @@ import io.memberlist.Node;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 
-/** Base class for events about a single node, which may be the local node. */
+/**
+ * Base class for events about a single node, as this instance sees it. Every instance publishes its
+ * own event for a change, at the time when the news reaches it. The node may be the local one;
+ * {@code @EventListener(condition = "!event.local")} leaves those events out.
+ *
+ * <p>By default, listeners are called on one background thread, one event at a time and in the
+ * order of the changes. A listener may block, and may call the {@link io.memberlist.Memberlist}. A
+ * slow listener delays later events, but not failure detection. If a listener throws, the exception
+ * is logged and the remaining listeners miss that event; later events are still published.
+ *
+ * <p>Events that occur during startup wait until the listeners exist. None are published if {@code
+ * memberlist.events.enabled} is false.
+ */
 public abstract class NodeEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 
@@ -24,7 +36,10 @@ public abstract class NodeEvent extends MemberlistEvent {
     this.node = node;
   }
 
-  /** Returns the node as it was right after the change. */
+  /**
+   * Returns the node as it was right after the change. The member list may already show a later
+   * state.
+   */
   @JsonProperty // a mapper that reads only fields would skip the transient ones
   public Node getNode() {
     return node;

@@ -2,7 +2,13 @@ package io.memberlist.spring.event;
 
 import io.memberlist.Node;
 
-/** Published when a node has stopped responding and is declared dead. */
+/**
+ * Published when a node has stopped responding and is declared dead. Listeners for {@link
+ * NodeLeftEvent} get this event too.
+ *
+ * <p>The node may only be paused or unreachable, and still be running. If it returns, a {@link
+ * NodeJoinedEvent} follows.
+ */
 public class NodeFailedEvent extends NodeLeftEvent {
   private static final long serialVersionUID = 1L;
 

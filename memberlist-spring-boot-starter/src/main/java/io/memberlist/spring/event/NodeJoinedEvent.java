@@ -6,7 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Published when a node joins or returns after failing or leaving, and for the local node when it
- * starts.
+ * starts. An instance that joins a cluster gets this event for each member that is already there.
+ *
+ * <p>A member that restarts under the same name and address before its failure is detected causes
+ * neither this event nor a {@link NodeLeftEvent}. It causes a {@link NodeUpdatedEvent} if its tags
+ * have changed.
  */
 public class NodeJoinedEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
@@ -25,7 +29,11 @@ public class NodeJoinedEvent extends NodeEvent {
     this.previousNode = previousNode;
   }
 
-  /** Returns the last snapshot published under that name, null if there is none. */
+  /**
+   * Returns the node as it was in the previous event about it, which for a returning member is its
+   * failure or leave. Returns null if the node is new to this instance, or has been {@linkplain
+   * NodeReapedEvent forgotten} since.
+   */
   @JsonProperty
   public @Nullable Node getPreviousNode() {
     return previousNode;

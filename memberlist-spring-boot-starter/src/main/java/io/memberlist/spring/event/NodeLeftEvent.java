@@ -5,8 +5,9 @@ import io.memberlist.Node;
 import io.memberlist.NodeState;
 
 /**
- * Published when a node stops being a member for any reason. Failures are published as the subclass
- * {@link NodeFailedEvent}.
+ * Published when a node stops being a member for any reason, including the local node when it
+ * leaves. Failures are published as the subclass {@link NodeFailedEvent}, so a listener for this
+ * class gets both, and {@link #getReason()} tells them apart.
  */
 public class NodeLeftEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;

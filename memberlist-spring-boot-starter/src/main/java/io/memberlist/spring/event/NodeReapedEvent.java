@@ -2,7 +2,12 @@ package io.memberlist.spring.event;
 
 import io.memberlist.Node;
 
-/** Published when the record of a node that failed or left is removed. */
+/**
+ * Published when a node that failed or left is removed from {@link
+ * io.memberlist.Memberlist#allNodes()}. That happens some time after {@code
+ * memberlist.gossip-to-the-dead-time} has passed, or through {@link
+ * io.memberlist.Memberlist#forget}. Its {@link NodeLeftEvent} has been published before.
+ */
 public class NodeReapedEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
 

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.memberlist.Node;
 import java.util.List;
 
-/** Published when a suspected node turns out to be alive. */
+/**
+ * Published when a suspected node turns out to be alive. It has been a member throughout. A node
+ * that returns after it was declared dead causes a {@link NodeJoinedEvent} instead.
+ */
 public class NodeRecoveredEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
 
@@ -22,7 +25,7 @@ public class NodeRecoveredEvent extends NodeEvent {
     this.accusers = List.copyOf(accusers);
   }
 
-  /** Returns the names of the nodes that could not reach it when it became suspect. */
+  /** Returns the accusers of the preceding {@link NodeSuspectedEvent}, as an immutable list. */
   @JsonProperty
   public List<String> getAccusers() {
     return accusers;

@@ -4,7 +4,11 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.memberlist.Node;
 import java.util.List;
 
-/** Published when a node is suspected because it failed to respond. It is still a member. */
+/**
+ * Published when a node is suspected because it failed to respond. It is still a member. A {@link
+ * NodeRecoveredEvent} follows if it turns out to be alive, and a {@link NodeFailedEvent} if it is
+ * declared dead.
+ */
 public class NodeSuspectedEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
 
@@ -22,7 +26,11 @@ public class NodeSuspectedEvent extends NodeEvent {
     this.accusers = List.copyOf(accusers);
   }
 
-  /** Returns the names of the nodes that could not reach it. */
+  /**
+   * Returns the name of the node whose accusation began the suspicion here, which may be the local
+   * node. The list is immutable. Later accusers cause no event; {@link
+   * io.memberlist.Memberlist#details} lists them.
+   */
   @JsonProperty
   public List<String> getAccusers() {
     return accusers;

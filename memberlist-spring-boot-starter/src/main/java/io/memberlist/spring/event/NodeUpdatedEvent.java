@@ -6,9 +6,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Published when the metadata or versions of a member change, and when the local node changes its
- * address while it is alone. Any other member leaves or fails first, and joins again at its new
- * address.
+ * Published when the tags, other metadata or protocol versions of a member change, including the
+ * local node's. The starter changes its own tags when an instance starts and stops, so compare
+ * {@link #getPreviousTags()} with {@link #getTags()} to watch a particular tag.
+ *
+ * <p>It is also published when the local node changes its address while it is alone. Any other
+ * member leaves or fails first, and joins again at its new address.
  */
 public class NodeUpdatedEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
@@ -27,7 +30,7 @@ public class NodeUpdatedEvent extends NodeEvent {
     this.previousNode = previousNode;
   }
 
-  /** Returns the last snapshot published under that name, null if there is none. */
+  /** Returns the node as it was in the previous event about it, or null if there was none. */
   @JsonProperty
   public @Nullable Node getPreviousNode() {
     return previousNode;
