@@ -10,7 +10,7 @@ class UpgradeTest {
 
   @Test
   void aRolloutWithSurgeFromTheLastReleaseLosesNothing() throws Exception {
-    assertNothingIsLost("e38f7392");
+    assertNothingIsLost("dcb6bdaa");
   }
 
   /** That release needs a list of caches, and does not keep Hibernate's cache fresh. */
