@@ -164,8 +164,18 @@ final class AddressMonitor {
       preferSource(source, connected);
     }
     if (connected && isLoopback() && !machine.hasAddress(target)) {
-      throw StreamFailedException.notReachable(to, IpAddress.text(current.ip()), REMEDY);
+      throw StreamFailedException.notReachable(to, IpAddress.text(current.ip()), loopbackRemedy());
     }
+  }
+
+  /** Names the bind address if that is loopback, because the node then listens on no other. */
+  private String loopbackRemedy() {
+    var bound = IpAddress.parse(config.bindAddr());
+    return bound != null && IpAddress.inetAddress(bound).isLoopbackAddress()
+        ? "change bindAddr (memberlist.bind-addr) from "
+            + config.bindAddr()
+            + " to 0.0.0.0, or to an address of this machine that they can reach"
+        : REMEDY;
   }
 
   private void leaveUnreachableTunnel() {

@@ -121,7 +121,7 @@ class AddressMonitorTest {
 
   @Test
   void aLoopbackAddressIsNeverToldToAnotherMachine() {
-    var addressMonitor = start(c -> c.bindAddr("127.0.0.1"));
+    var addressMonitor = start(c -> c.advertiseAddr("127.0.0.1"));
 
     assertThatThrownBy(() -> addressMonitor.prepareToAdvertise(at("192.168.56.10"), true))
         .isInstanceOfSatisfying(
@@ -130,6 +130,20 @@ class AddressMonitorTest {
                 assertThat(e.apiException())
                     .hasMessageContaining("127.0.0.1")
                     .hasMessageContaining("memberlist.advertise-addr"));
+  }
+
+  /** With another advertised address it would join, and then get no probes. */
+  @Test
+  void aNodeThatListensOnLoopbackIsToldToChangeItsBindAddress() {
+    var addressMonitor = start(c -> c.bindAddr("127.0.0.1"));
+
+    assertThatThrownBy(() -> addressMonitor.prepareToAdvertise(at("192.168.56.10"), true))
+        .isInstanceOfSatisfying(
+            StreamFailedException.class,
+            e ->
+                assertThat(e.apiException())
+                    .hasMessageContainingAll("memberlist.bind-addr", "127.0.0.1", "0.0.0.0")
+                    .hasMessageNotContaining("advertise"));
   }
 
   @Test
