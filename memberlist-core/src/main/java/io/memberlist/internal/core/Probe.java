@@ -261,7 +261,7 @@ final class Probe implements AckHandlers.AckHandler {
     // a missing nack suggests that the fault lies with this node (Lifeguard)
     healthDelta = expectedNacks > 0 ? Math.max(0, expectedNacks - nacks) : 1;
     record(Outcome.UNANSWERED, now);
-    if (member != null) {
+    if (member != null && member.isMember()) { // it may have failed or left during the probe
       suspect(now);
     }
     finish(now);

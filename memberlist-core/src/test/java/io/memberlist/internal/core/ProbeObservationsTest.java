@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.NodeState;
 import io.memberlist.internal.core.Output.StreamResult;
+import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.metrics.Metric;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -70,6 +73,25 @@ class ProbeObservationsTest {
     node.pass(Duration.ofMillis(1));
     assertThat(node.protocol.view().details(victim).orElseThrow().suspicionDeadline())
         .isEqualTo(node.hooks.instant(node.now + Duration.ofSeconds(24).toNanos()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SUSPECT, , 1", "DEAD, c, 0", "LEFT, b, 0"})
+  void aSuspicionIsLoggedUnlessTheMemberHasGoneDuringTheProbe(
+      NodeState state, @Nullable String declaredDeadBy, int lines) {
+    var node = node(false).knowing("b");
+    node.nextPing();
+    node.pass(Duration.ofMillis(500)).streamEnds(StreamResult.FAILURE);
+
+    if (declaredDeadBy != null) {
+      node.hears(new Dead(1, "b", declaredDeadBy));
+    }
+    node.pass(Duration.ofMillis(500));
+
+    assertThat(node.state("b")).isEqualTo(state);
+    assertThat(node.output.logs)
+        .filteredOn(line -> line.text().startsWith("Suspecting b"))
+        .hasSize(lines);
   }
 
   @Test

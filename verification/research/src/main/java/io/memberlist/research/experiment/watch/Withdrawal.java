@@ -57,7 +57,7 @@ public final class Withdrawal implements StepObserver {
     return moment < 0 ? Double.NaN : Clusters.seconds(start, moment);
   }
 
-  /** Real probes of the accused that failed meanwhile. */
+  /** Real probes of the accused that ended with a suspicion meanwhile. */
   public int failedProbes() {
     return failedProbes;
   }
