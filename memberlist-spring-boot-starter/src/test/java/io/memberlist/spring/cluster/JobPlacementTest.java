@@ -320,14 +320,14 @@ class JobPlacementTest {
                         context -> {
                           await()
                               .atMost(LONG)
-                              .until(() -> output.toString().contains("and owns no keys"));
+                              .until(() -> output.toString().contains("sees no other members"));
 
                           assertThat(FeatureStatus.problemsOfAll(context.getBeanFactory()))
                               .singleElement()
                               .returns(Problem.Code.NOT_JOINED, Problem::code)
                               .extracting(Problem::text)
                               .asString()
-                              .contains("runs all @RunOnCoordinator jobs itself", "owns no keys");
+                              .contains("@RunOnCoordinator jobs", "min-members", "Ownership");
                         }));
   }
 

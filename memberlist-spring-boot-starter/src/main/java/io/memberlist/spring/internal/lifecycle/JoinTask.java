@@ -52,9 +52,9 @@ public final class JoinTask implements JoinListener {
   private static final long POLL_MILLIS = 10;
 
   private static final String CONSEQUENCE =
-      "Until it has joined, this instance runs all @RunOnCoordinator jobs itself once they have"
-          + " stopped waiting for that, unless 'memberlist.coordinator.min-members' is above 1, and"
-          + " owns no keys";
+      "Until it has joined, this instance sees no other members. If it has @RunOnCoordinator jobs,"
+          + " it will run them all itself, unless 'memberlist.coordinator.min-members' is above 1."
+          + " If it uses Ownership, it owns nothing";
 
   private final CountDownLatch attempted = new CountDownLatch(1);
   private final Memberlist memberlist;

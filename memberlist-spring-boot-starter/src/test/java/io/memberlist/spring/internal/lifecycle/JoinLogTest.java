@@ -109,6 +109,20 @@ class JoinLogTest {
     assertThat(failAt(0, "could not decrypt the answer")).containsExactly(Level.WARN);
   }
 
+  /** The reader may use nothing but the member list, and knows no key but the encryption key. */
+  @Test
+  void theWarningSaysWhatFollowsForAnApplicationWithoutJobsOrOwnership() {
+    node.start();
+
+    failAt(0, "could not decrypt the answer");
+
+    assertThat(logged(Level.WARN))
+        .singleElement()
+        .asString()
+        .contains("sees no other members", "If it has @RunOnCoordinator jobs")
+        .doesNotContain("owns no keys");
+  }
+
   private void findOnlyItself(CloudPlatform platform, String... seeds) {
     node.start();
     task = taskOn(platform);
