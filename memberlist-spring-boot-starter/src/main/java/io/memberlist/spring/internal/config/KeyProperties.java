@@ -10,6 +10,7 @@ import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
@@ -49,8 +50,10 @@ record KeyProperties(
       Environment environment) {
     if (!(details instanceof PropertiesMemberlistConnectionDetails)
         && !details.getKeys().isEmpty()) {
-      var keys = sourcedKeys(details.getClass().getSimpleName() + ".keys", details.getKeys());
-      return new KeyProperties(null, keys, null);
+      var keys = details.getKeys();
+      var own = details.getClass().getSimpleName() + ".keys";
+      IntFunction<String> source = i -> propertyWith(keys.get(i), properties, own + "[" + i + "]");
+      return new KeyProperties(null, sourcedKeys(source, keys), null);
     }
     var file = KeyringFile.of(properties, environment);
     if (file != null) {
@@ -63,6 +66,18 @@ record KeyProperties(
         secret == null || secret.isEmpty() ? null : new SourcedKey(SECRET_KEY, secret),
         sourcedKeys(KEYS, properties.getEncryption().getKeys()),
         secret != null ? SECRET_KEY : environment.containsProperty(KEYS) ? KEYS : null);
+  }
+
+  /**
+   * Returns the property that holds the key, or else the fallback. Connection details may only pass
+   * a property on, as those of the test starter do, and the user must then correct that property.
+   */
+  private static String propertyWith(String key, MemberlistProperties properties, String fallback) {
+    if (key.equals(properties.getSecretKey())) {
+      return SECRET_KEY;
+    }
+    int index = properties.getEncryption().getKeys().indexOf(key);
+    return index < 0 ? fallback : KEYS + "[" + index + "]";
   }
 
   /** The error about a file shows its path, in place of which somebody may have put the keys. */
@@ -92,9 +107,13 @@ record KeyProperties(
   }
 
   private static List<SourcedKey> sourcedKeys(String property, List<String> keys) {
+    return sourcedKeys(i -> property + "[" + i + "]", keys);
+  }
+
+  private static List<SourcedKey> sourcedKeys(IntFunction<String> source, List<String> keys) {
     var sourced = new ArrayList<SourcedKey>();
     for (int i = 0; i < keys.size(); i++) {
-      var indexed = property + "[" + i + "]";
+      var indexed = source.apply(i);
       var lines = SettingText.list(List.of(keys.get(i)));
       (lines.isEmpty() ? List.of("") : lines)
           .forEach(key -> sourced.add(new SourcedKey(indexed, key)));
