@@ -245,12 +245,26 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
     for (int left = unpacker.unpackMapHeader(); left > 0; left--) {
       int position = shape.names.indexOf(unpacker.unpackString());
       if (position < 0) {
-        unpacker.skipValue();
+        skip(unpacker);
       } else {
         values[position] = read(unpacker, shape.types.get(position), limit);
       }
     }
     return BeanUtils.instantiateClass(shape.constructor, values);
+  }
+
+  /**
+   * Skips one value, and counts the elements of containers itself. The count in {@code skipValue}
+   * overflows, so that it accepts a container that is shorter than it says (CVE-2026-90473).
+   */
+  private static void skip(MessageUnpacker unpacker) throws IOException {
+    for (long left = 1; left > 0; left--) {
+      switch (unpacker.getNextFormat().getValueType()) {
+        case ARRAY -> left += unpacker.unpackArrayHeader();
+        case MAP -> left += 2L * unpacker.unpackMapHeader();
+        default -> unpacker.skipValue();
+      }
+    }
   }
 
   /** What reflection says of a record, which takes long to ask for. */

@@ -13,6 +13,7 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Currency;
 import java.util.Date;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordCodecTest {
 
@@ -151,6 +154,26 @@ class RecordCodecTest {
         .isEqualTo(new Older("grüße", Colour.BLUE));
     assertThat(codec.read(codec.write(new Older("a", Colour.RED)), Everything.class).inner())
         .isNull();
+  }
+
+  /** Each announces so many values that their number does not fit into an int. */
+  @ParameterizedTest
+  @ValueSource(strings = {"df40000000", "df7fffffff", "91df40000000", "93dd7fffffff"})
+  void anUnknownFieldThatIsShorterThanItSaysIsRefused(String container) {
+    assertThatThrownBy(() -> codec.read(withUnknownField(container), Count.class))
+        .isInstanceOf(RuntimeException.class);
+  }
+
+  @Test
+  void anUnknownFieldIsSkippedHoweverDeepItIs() {
+    var nested = "9181a161".repeat(50_000) + "80"; // [{"a": [{"a": ... {}}]}]
+
+    assertThat(codec.read(withUnknownField(nested), Count.class)).isEqualTo(new Count(7));
+  }
+
+  /** Returns the body {@code {"x": field, "value": 7}}. */
+  private static byte[] withUnknownField(String field) {
+    return HexFormat.of().parseHex("82a178" + field + "a576616c756507");
   }
 
   @Test
