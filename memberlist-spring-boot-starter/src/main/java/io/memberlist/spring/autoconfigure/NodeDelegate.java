@@ -7,6 +7,7 @@ import io.memberlist.broadcast.TransmitLimitedQueue;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.delegate.ApplicationDelegate;
 import io.memberlist.spring.internal.delegate.DelegateBeans;
+import io.memberlist.spring.internal.delegate.TagsDelegate;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ import org.springframework.util.function.SingletonSupplier;
  * The delegate of the auto-configured node. It announces the tags unless the application's {@link
  * Delegate} bean supplies metadata, and forwards messages and state.
  */
-final class NodeDelegate implements Delegate {
+final class NodeDelegate implements TagsDelegate {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.delegates");
 

@@ -17,6 +17,7 @@ import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors.Joined;
 import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors.Left;
 import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors.OwnTags;
 import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors.Status;
+import io.memberlist.spring.internal.delegate.TagsDelegate;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -32,6 +33,11 @@ final class NodeOperations {
   static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration MAX_TIMEOUT = Duration.ofSeconds(60);
   private static final String NOT_AN_ADDRESS = "not an address";
+  private static final String OWN_DELEGATE =
+      "This node's metadata comes from the application's own delegate, not from tags.";
+  private static final String NOT_ANNOUNCED =
+      "This node's tags have changes that are not announced yet. The application must call"
+          + " Memberlist.updateNode after NodeTags.put or remove.";
 
   private final Memberlist memberlist;
   private final Supplier<List<String>> configuredSeeds;
@@ -207,14 +213,15 @@ final class NodeOperations {
     }
   }
 
-  /** Returns the tags, or throws if a delegate bean supplies the metadata instead. */
+  /** Returns the tags, or throws if they are not what the node announces. */
   private NodeTags announcedTags() {
     requireRunning();
-    if (tags == null
-        || tags.replacedByDelegate()
-        || !Arrays.equals(Tags.encode(tags.all()), memberlist.localNode().meta())) {
+    if (tags == null || tags.replacedByDelegate()) {
+      throw EndpointException.conflict(OWN_DELEGATE);
+    }
+    if (!Arrays.equals(Tags.encode(tags.all()), memberlist.localNode().meta())) {
       throw EndpointException.conflict(
-          "This node's metadata comes from the application's own delegate, not from tags.");
+          memberlist.config().delegate() instanceof TagsDelegate ? NOT_ANNOUNCED : OWN_DELEGATE);
     }
     return tags;
   }

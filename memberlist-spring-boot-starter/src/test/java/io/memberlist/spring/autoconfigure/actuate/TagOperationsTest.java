@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import io.memberlist.Config;
 import io.memberlist.Delegate;
+import io.memberlist.spring.autoconfigure.MemberlistConfigCustomizer;
 import io.memberlist.spring.autoconfigure.MemberlistLifecycle;
 import io.memberlist.spring.autoconfigure.MemberlistShutdownLifecycle;
 import io.memberlist.spring.autoconfigure.NodeTags;
@@ -46,6 +48,46 @@ class TagOperationsTest {
       assertThat(set.json().at("/error").asString()).contains("delegate");
       assertThat(application.delete(PATH).status()).isEqualTo(409);
       assertThat(application.memberlist().localNode().meta()).containsExactly(1);
+    }
+  }
+
+  /** Replaces the starter's delegate, so that no tags are announced. */
+  static class OwnDelegate implements MemberlistConfigCustomizer {
+    @Override
+    public void customize(Config.Builder builder) {
+      builder.delegate(new OwnMetadata());
+    }
+  }
+
+  @Test
+  void updateNodeIsNotAdvisedWhereItWouldAnnounceNoTags() {
+    try (var application =
+        TestApplication.startLean(
+            List.of(OwnDelegate.class), "management.endpoint.memberlist.access=unrestricted")) {
+      application.context().getBean(NodeTags.class).put("role", "worker");
+
+      var set = application.post(PATH, "{\"value\":\"red\"}");
+
+      assertThat(set.status()).isEqualTo(409);
+      assertThat(set.text()).contains("delegate").doesNotContain("updateNode");
+    }
+  }
+
+  @Test
+  void aChangeThatIsNotAnnouncedBlocksOthersUntilUpdateNodeIsCalled() {
+    try (var application =
+        TestApplication.startLean(
+            List.of(), "management.endpoint.memberlist.access=unrestricted")) {
+      application.context().getBean(NodeTags.class).put("role", "worker");
+
+      for (var refusal :
+          List.of(application.post(PATH, "{\"value\":\"red\"}"), application.delete(PATH))) {
+        assertThat(refusal.status()).isEqualTo(409);
+        assertThat(refusal.text()).contains("updateNode").doesNotContain("delegate");
+      }
+
+      application.memberlist().updateNode(Duration.ofMinutes(1));
+      assertThat(application.post(PATH, "{\"value\":\"red\"}").status()).isEqualTo(200);
     }
   }
 
