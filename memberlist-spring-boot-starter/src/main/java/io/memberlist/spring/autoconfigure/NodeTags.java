@@ -107,7 +107,11 @@ public final class NodeTags {
     return before;
   }
 
-  /** Sets the node on whose clock a change that is not announced causes a warning. */
+  /**
+   * Sets the node on whose clock a change that is not announced causes a warning. It must not be a
+   * simulated node: the warning is scheduled under this monitor, which can deadlock with the
+   * simulator's lock.
+   */
   synchronized void announcedBy(Memberlist node) {
     watched = node;
   }
