@@ -1,6 +1,7 @@
 package io.memberlist.spring.shortage;
 
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /**
@@ -16,7 +17,7 @@ final class ThreadShortage implements AutoCloseable {
         @Override
         protected Boolean childValue(Boolean value) {
           if (!exempt.get() && refusedCreators.test(Thread.currentThread())) {
-            refused = true;
+            refusals.incrementAndGet();
             throw new OutOfMemoryError("unable to create native thread");
           }
           return value;
@@ -24,7 +25,7 @@ final class ThreadShortage implements AutoCloseable {
       };
 
   private volatile Predicate<Thread> refusedCreators = creator -> false;
-  private volatile boolean refused;
+  private final AtomicInteger refusals = new AtomicInteger();
 
   ThreadShortage() {
     includeCurrentThread();
@@ -43,7 +44,12 @@ final class ThreadShortage implements AutoCloseable {
   }
 
   boolean hasRefused() {
-    return refused;
+    return refusals.get() > 0;
+  }
+
+  /** A refused worker is followed by the thread for the log line that reports it, or by a retry. */
+  boolean hasRefusedTwice() {
+    return refusals.get() > 1;
   }
 
   /** Returns a factory that has threads even during the shortage. */

@@ -98,7 +98,7 @@ class ThreadShortageTest {
       @Override
       void use(Trial trial) {
         trial.bean(ClusterEventPublisher.class).publish(new News("during"));
-        await(() -> trial.shortage.hasRefused() || trial.notes.contains("during"));
+        await(() -> trial.shortage.hasRefusedTwice() || trial.notes.contains("during"));
       }
 
       @Override
@@ -120,7 +120,8 @@ class ThreadShortageTest {
       @Override
       void use(Trial trial) {
         prices(trial.other).evict("during");
-        await(() -> trial.shortage.hasRefused() || prices(trial.instance).get("during") == null);
+        await(
+            () -> trial.shortage.hasRefusedTwice() || prices(trial.instance).get("during") == null);
       }
 
       @Override
@@ -184,7 +185,7 @@ class ThreadShortageTest {
                 .bean(ClusterRequests.class)
                 .askAll(new Echo("during"))
                 .whenComplete((answers, failure) -> Trial.note("ended"));
-        await(() -> trial.shortage.hasRefused() || trial.notes.contains("ended"));
+        await(() -> trial.shortage.hasRefusedTwice() || trial.notes.contains("ended"));
       }
 
       @Override
@@ -208,7 +209,7 @@ class ThreadShortageTest {
       void use(Trial trial) {
         trial.notes.clear();
         announce(trial, ReadinessState.REFUSING_TRAFFIC);
-        await(() -> trial.shortage.hasRefused() || trial.notes.contains("owns 0"));
+        await(() -> trial.shortage.hasRefusedTwice() || trial.notes.contains("owns 0"));
       }
 
       @Override
