@@ -212,6 +212,9 @@ final class ThreadedSession implements Session {
           runtime.selfChecks.checkNow();
         }
         localNode.receive(buffer, offset, length, Addresses.of(from), receivedNanos);
+        if (AsyncLog.hasUnreportedShortage()) {
+          runtime.selfChecks.checkSoon(); // A quiet node would not check itself otherwise.
+        }
       }
 
       @Override

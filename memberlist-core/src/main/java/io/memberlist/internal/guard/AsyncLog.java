@@ -103,6 +103,11 @@ public final class AsyncLog {
     }
   }
 
+  /** Returns whether a shortage of threads has cost lines, and that has not been logged yet. */
+  public static boolean hasUnreportedShortage() {
+    return DROPPED_IN_SHORTAGE.get() > 0;
+  }
+
   /**
    * Has the writer log how many lines a shortage of threads has cost, because no further line may
    * follow for a long time. Does not wait.
@@ -111,7 +116,7 @@ public final class AsyncLog {
    */
   public static boolean tryReportShortage() {
     try {
-      if (DROPPED_IN_SHORTAGE.get() > 0) {
+      if (hasUnreportedShortage()) {
         var unused = WRITER.submit(AsyncLog::logShortage);
       }
       return true;
