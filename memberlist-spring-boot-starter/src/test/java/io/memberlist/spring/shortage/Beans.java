@@ -41,7 +41,12 @@ final class Beans {
   }
 
   @ClusterEvent("shortage-news")
-  record News(String text) {}
+  record News(String text, String padding) {
+    /** Too large for packets, which the publishing thread may send by itself. */
+    static News large(String text) {
+      return new News(text, "x".repeat(20_000));
+    }
+  }
 
   static class NewsListener {
     @EventListener

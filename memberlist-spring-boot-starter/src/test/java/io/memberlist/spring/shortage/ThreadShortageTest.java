@@ -14,6 +14,10 @@ import io.memberlist.spring.test.TestApplication;
 import io.memberlist.spring.ui.Frame;
 import io.memberlist.spring.ui.PageSink;
 import io.memberlist.spring.ui.UiHub;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +46,12 @@ import reactor.core.publisher.Mono;
 @ExtendWith(OutputCaptureExtension.class)
 class ThreadShortageTest {
 
+  private static final String DROPPED = "dropped because the JVM could not create a thread";
   private static final String SHARED_CACHES = "memberlist.cache-eviction.enabled=true";
+
+  // Each causes a log line, and the two lines do not count as a repeat.
+  private static final byte[] UNKNOWN_MESSAGE = {99};
+  private static final byte[] WRONG_CHECKSUM = {12, 0, 0, 0, 0, 1, 2};
 
   /** Nobody is the coordinator until the two instances have joined. */
   private static final String TWO_NEEDED = "memberlist.coordinator.min-members=2";
@@ -53,7 +62,7 @@ class ThreadShortageTest {
     try (var trial = new Trial(folder, log)) {
       feature.prepare(trial);
 
-      trial.shortage.begin(feature::refusesThreadsTo);
+      trial.beginShortage(feature::refusesThreadsTo);
       // An OutOfMemoryError that reached JUnit would end all tests.
       assertThatCode(() -> feature.use(trial)).doesNotThrowAnyException();
       trial.endShortage();
@@ -81,15 +90,50 @@ class ThreadShortageTest {
 
       @Override
       void assertWorks(Trial trial) {
-        await(() -> trial.log.getAll().contains("dropped because the JVM could not create a"));
+        await(() -> trial.hasLogged(DROPPED));
         assertThat(trial.notes).containsExactly("instance joined", "guest joined", "guest LEFT");
+      }
+    },
+
+    LOG_OF_A_QUIET_NODE {
+      @Override
+      void prepare(Trial trial) {
+        trial.startGuest();
+        // A node checks itself once after its start. The first report shows that this is over.
+        trial.awaitQuietLog();
+        trial.beginShortage(creator -> true);
+        send(trial, UNKNOWN_MESSAGE);
+        await(trial.shortage::hasRefused);
+        trial.shortage.end();
+        await(() -> trial.hasLogged(DROPPED));
+        trial.awaitQuietLog();
+      }
+
+      @Override
+      void use(Trial trial) {
+        send(trial, WRONG_CHECKSUM);
+        await(trial.shortage::hasRefusedTwice);
+      }
+
+      @Override
+      void assertWorks(Trial trial) {
+        await(() -> trial.hasLogged(DROPPED));
+      }
+
+      private void send(Trial trial, byte[] packet) {
+        var node = trial.guest.localNode().address();
+        try (var socket = new DatagramSocket(0, node.getAddress())) {
+          socket.send(new DatagramPacket(packet, packet.length, node));
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
       }
     },
 
     CLUSTER_EVENTS {
       @Override
       void prepare(Trial trial) {
-        trial.startInstance(List.of());
+        trial.startInstance(List.of(Beans.NewsListener.class));
         trial.startOther(List.of(Beans.NewsListener.class));
         trial.join(trial.other.memberlist());
         trial.useUpWorkers();
@@ -97,15 +141,15 @@ class ThreadShortageTest {
 
       @Override
       void use(Trial trial) {
-        trial.bean(ClusterEventPublisher.class).publish(new News("during"));
-        await(() -> trial.shortage.hasRefusedTwice() || trial.notes.contains("during"));
+        trial.bean(ClusterEventPublisher.class).publish(News.large("during"));
+        await(() -> trial.shortage.hasRefusedTwice() || trial.notes.size() == 2);
       }
 
       @Override
       void assertWorks(Trial trial) {
-        trial.bean(ClusterEventPublisher.class).publish(new News("after"));
-        await(() -> trial.notes.contains("after"));
-        assertThat(trial.notes).containsExactly("during", "after");
+        trial.bean(ClusterEventPublisher.class).publish(News.large("after"));
+        await(() -> Collections.frequency(trial.notes, "after") == 2);
+        assertThat(trial.notes).containsExactlyInAnyOrder("during", "during", "after", "after");
       }
     },
 
@@ -271,7 +315,7 @@ class ThreadShortageTest {
       @Override
       void use(Trial trial) {
         trial.join(trial.other.memberlist());
-        await(() -> trial.log.getAll().contains("hear of this change late"));
+        await(() -> trial.hasLogged("hear of this change late"));
       }
 
       @Override
@@ -294,14 +338,29 @@ class ThreadShortageTest {
 
       @Override
       void use(Trial trial) {
-        var run = trial.bean(MemberlistCoordinator.class).runNow("job");
-        await(run::isDone);
-        assertThat(run).isCompletedExceptionally();
-        assertThat(trial.log).contains("Could not run job on demand: there was no thread");
+        var coordinator = trial.bean(MemberlistCoordinator.class);
+        var caller = Thread.currentThread();
+        var unused =
+            coordinator
+                .runNow("job")
+                .exceptionally(
+                    refusal -> {
+                      // A stage may block, but this thread has to end the shortage first.
+                      if (Thread.currentThread() != caller) {
+                        trial.shortageEnded.join();
+                        coordinator.runNow("job").join();
+                      }
+                      Trial.note("went on");
+                      return null;
+                    });
+        await(() -> trial.hasLogged("Could not run job on demand: there was no"));
+        await(trial.shortage::hasRefusedTwice);
       }
 
       @Override
       void assertWorks(Trial trial) {
+        await(() -> trial.notes.contains("went on"));
+        trial.notes.clear();
         trial.bean(MemberlistCoordinator.class).runNow("job").join();
         assertThat(trial.notes).containsExactly("ran");
       }
@@ -321,7 +380,7 @@ class ThreadShortageTest {
       void use(Trial trial) {
         announce(trial, ReadinessState.ACCEPTING_TRAFFIC);
         assertThat(isAnnouncedAsUp(trial)).as("up before the first check").isFalse();
-        assertThat(trial.log).contains("The readiness group cannot be checked yet");
+        assertThat(trial.hasLogged("The readiness group cannot be checked yet")).isTrue();
       }
 
       @Override
@@ -417,7 +476,7 @@ class ThreadShortageTest {
     LEAVE {
       @Override
       void prepare(Trial trial) {
-        trial.startInstance(List.of());
+        trial.startInstance(List.of(Beans.JobOnDemand.class));
         trial.startOther(List.of(Beans.MemberListener.class));
         trial.join(trial.other.memberlist());
       }

@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -36,7 +37,6 @@ final class Trial implements AutoCloseable {
 
   final CompletableFuture<Void> shortageEnded = new CompletableFuture<>();
   final Path folder;
-  final CapturedOutput log;
 
   /** The application under test. */
   TestApplication instance;
@@ -44,9 +44,11 @@ final class Trial implements AutoCloseable {
   TestApplication other;
   Memberlist guest;
 
+  private final CapturedOutput log;
   private final Deque<Runnable> closers = new ArrayDeque<>();
   private final Queue<Thread> workers = new ConcurrentLinkedQueue<>();
   private volatile boolean workersAreExempt = true;
+  private int loggedBefore;
 
   Trial(Path folder, CapturedOutput log) {
     this.folder = folder;
@@ -152,6 +154,16 @@ final class Trial implements AutoCloseable {
       await(busy::isDone);
     }
     workersAreExempt = false;
+  }
+
+  void beginShortage(Predicate<Thread> creators) {
+    loggedBefore = log.getAll().length();
+    shortage.begin(creators);
+  }
+
+  /** Returns whether the text has been logged since the latest shortage began. */
+  boolean hasLogged(String text) {
+    return log.getAll().indexOf(text, loggedBefore) >= 0;
   }
 
   void endShortage() {

@@ -78,6 +78,7 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
   private final BiFunction<String, Turn, CompletableFuture<Job.Run>> jobs;
   private final BooleanSupplier trusted;
   private final Set<Call> calls = ConcurrentHashMap.newKeySet();
+  private final Set<CompletableFuture<Boolean>> pauses = ConcurrentHashMap.newKeySet();
 
   private RunRequests(
       Memberlist node,
@@ -124,6 +125,20 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
       fail(call, Reason.NO_INSTANCE, node.config().name());
     }
     return call.result;
+  }
+
+  /**
+   * Returns a future that completes with true after a second on the node's clock, or with false
+   * once the node has stopped. Its dependent stages must not block in the first case.
+   */
+  public CompletableFuture<Boolean> pause() {
+    var pause = new CompletableFuture<Boolean>();
+    pauses.add(pause);
+    channel.schedule(Duration.ofSeconds(1), () -> pause.complete(true));
+    if (!channel.isRunning()) {
+      pause.complete(false);
+    }
+    return pause.whenComplete((running, failure) -> pauses.remove(pause));
   }
 
   private void search(Call call, long since) {
@@ -288,6 +303,7 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
       call.result.completeExceptionally(
           new RunNowException(Reason.INSTANCE_GONE, text.formatted(call.job)));
     }
+    pauses.forEach(pause -> pause.complete(false));
   }
 
   /** Closes the channel, and fails all pending calls. */

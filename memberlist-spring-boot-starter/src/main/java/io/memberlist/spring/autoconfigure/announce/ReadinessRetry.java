@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Schedules a further attempt to start a {@link ReadinessGroup} that has got no thread. The timer
- * is the node's, because that needs no new thread.
+ * is the node's, whose channels wait for a worker by themselves.
  */
 final class ReadinessRetry {
 

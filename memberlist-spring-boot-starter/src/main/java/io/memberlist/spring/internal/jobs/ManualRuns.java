@@ -86,8 +86,28 @@ public final class ManualRuns implements SmartLifecycle {
                     failure instanceof RunNowException refusal ? report(job, refusal) : failure);
               }
             },
-            task -> HandOff.orRunHere(NEW_THREAD, task));
+            // If the run has already ended, the result has no stage yet that could block.
+            run.isDone() ? task -> HandOff.orRunHere(NEW_THREAD, task) : this::onNewThread);
     return result;
+  }
+
+  /** Waits for a thread, because the caller's stages must not block a running node's channel. */
+  private void onNewThread(Runnable completion) {
+    try {
+      HandOff.to(NEW_THREAD, completion);
+    } catch (NoThreadException e) {
+      var unused =
+          requests
+              .pause()
+              .thenAccept(
+                  nodeRuns -> {
+                    if (nodeRuns) {
+                      onNewThread(completion);
+                    } else {
+                      completion.run();
+                    }
+                  });
+    }
   }
 
   /** Logs a refusal, because the button of a long job does not wait for the future. */
