@@ -3,10 +3,10 @@ package io.memberlist.manual;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.metrics.Statistics;
+import io.memberlist.transport.NetTransport;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -128,9 +128,13 @@ final class ExampleProcess {
         .collect(joining(File.pathSeparator));
   }
 
-  private static int freePort() throws IOException {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
+  /** Returns a port for TCP and UDP. One that Windows offers for TCP may be reserved for UDP. */
+  private static int freePort() {
+    var transport = NetTransport.bind("example", List.of("127.0.0.1"), 0, new Statistics());
+    try {
+      return transport.boundPort();
+    } finally {
+      transport.shutdown();
     }
   }
 }
