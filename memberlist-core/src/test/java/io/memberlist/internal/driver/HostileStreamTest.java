@@ -124,9 +124,9 @@ class HostileStreamTest {
     var socket = new Socket();
     try {
       socket.connect(address(a));
+      socket.setSoLinger(reset, 0); // macOS refuses this once the node has reset the connection
       socket.getOutputStream().write(HexFormat.of().parseHex(sent));
       if (reset) {
-        socket.setSoLinger(true, 0);
         socket.close();
       }
 
