@@ -9,7 +9,7 @@ if not exist "%jar%" goto :unbuilt
 
 set "java=java"
 if not defined JAVA_HOME goto :start
-rem people put quotes around the value, since it has blanks
+rem people put quotes around the value, since it has spaces
 set "java=%JAVA_HOME:"=%\bin\java.exe"
 if not exist "%java%" goto :nojava
 :start
@@ -21,7 +21,7 @@ echo "%java%" is missing: install Java 17 or newer, or set JAVA_HOME>&2
 exit /b 1
 
 :unbuilt
-echo "%jar%" is missing; build it in the project's folder: mvnw.cmd -Dquick package -DskipTests -pl memberlist-cli -am>&2
+echo "%jar%" is missing; build it in the project's folder: .\mvnw.cmd -Dquick package -DskipTests -pl memberlist-cli -am>&2
 exit /b 1
 
 :locate

@@ -30,7 +30,7 @@ class LauncherTest {
         .isEqualTo(found(shell, "jar=\\$here/(.*)$"))
         .hasSize(2);
     assertThat(found(windows, "^echo \"%\\w+%\" (.*)>&2$"))
-        .map(sentence -> sentence.replace("mvnw.cmd", "./mvnw"))
+        .map(sentence -> sentence.replace(".\\mvnw.cmd", "./mvnw"))
         .containsExactlyInAnyOrderElementsOf(found(shell, "echo \"\\$\\w+ (.*)\" >&2$"))
         .hasSize(2);
     assertThat(found(windows, "^:(\\w+)$"))
