@@ -183,7 +183,9 @@ class EventDeliveryTest {
 
     var all = IntStream.range(0, 2000).boxed().toArray();
     awaitHeard(a, all);
-    awaitHeard(b, all);
+    await().until(() -> b.heard().contains(1999));
+    // If the JVM pauses during the shutdown, b may also be told of a possible gap.
+    assertThat(b.heard()).filteredOn(Integer.class::isInstance).containsExactly(all);
     assertThatThrownBy(() -> a.events.publish(note(0))).hasMessageContaining("not running");
   }
 

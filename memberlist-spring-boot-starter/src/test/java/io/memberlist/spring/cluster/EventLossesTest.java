@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -101,6 +102,20 @@ class EventLossesTest {
     cluster.advance(ofSeconds(30));
 
     assertThat(orders.heard()).containsExactly("billing SENDER_FAILED");
+  }
+
+  @Test
+  void anInstanceThatPublishesBetweenItsLeaveAndItsStopCausesNoGap() {
+    var orders = start("orders");
+    var billing = start("billing");
+    join();
+    billing.node.leave(ofSeconds(30));
+
+    IntStream.range(0, 2000).forEach(i -> billing.events.publish(note(i)));
+    billing.node.shutdown();
+    cluster.advance(ofSeconds(60));
+
+    assertThat(orders.heard()).isEqualTo(IntStream.range(0, 2000).boxed().toList());
   }
 
   @Test
