@@ -20,6 +20,9 @@ import java.util.stream.Collectors;
  *   cluster.awaitConverged();
  * }
  * }</pre>
+ *
+ * <p>The member lists can converge before delegates have been called and events recorded. To check
+ * an event, wait for it with {@link #awaitUntil}.
  */
 public final class RealCluster implements Cluster {
 

@@ -73,6 +73,7 @@ class RealClusterTest {
 
     cluster.node("node-3").memberlist().leave(LIMIT);
     cluster.awaitConverged(LIMIT);
+    cluster.awaitUntil(() -> !cluster.history().of(LEFT).about("node-3").all().isEmpty(), LIMIT);
 
     assertThat(cluster.history()).has(LEFT, "node-3");
     assertThat(cluster).hasNoFailures();
