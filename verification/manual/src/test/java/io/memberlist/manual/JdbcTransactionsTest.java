@@ -18,9 +18,11 @@ import java.util.UUID;
 import org.h2.jdbc.JdbcConnection;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.core.ConnectionCallback;
@@ -28,6 +30,11 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -191,5 +198,60 @@ class JdbcTransactionsTest {
         .hasMessage("no answer");
 
     assertThat(sent).containsExactly("eviction");
+  }
+
+  /** Runs a callback after a commit, where the frames of that commit are still on the stack. */
+  private void afterACommit(Runnable callback) {
+    var synchronization =
+        new TransactionSynchronization() {
+          @Override
+          public void afterCommit() {
+            callback.run();
+          }
+        };
+    transaction(
+        PROPAGATION_REQUIRED,
+        true,
+        () -> TransactionSynchronizationManager.registerSynchronization(synchronization));
+  }
+
+  @Test
+  @Tag("boot")
+  void aRollbackInACallbackOfACommitIsNotTakenForAFailedCommit() {
+    Runnable undone =
+        () -> {
+          change("undone");
+          Transactions.evictUnlessRolledBack(() -> sent.add("eviction"));
+        };
+
+    afterACommit(() -> transaction(PROPAGATION_REQUIRES_NEW, false, undone));
+
+    assertSentAndStored();
+  }
+
+  static class Service {
+    @Transactional(propagation = Propagation.REQUIRES_NEW)
+    public void inOwnTransaction(Runnable body) {
+      body.run();
+    }
+  }
+
+  @Test
+  @Tag("boot")
+  void transactionalMethodsInACallbackSendInTheOrderOfTheirCommits() {
+    var proxies = new ProxyFactory(new Service());
+    proxies.addAdvice(
+        new TransactionInterceptor(
+            (TransactionManager) manager, new AnnotationTransactionAttributeSource()));
+    var service = (Service) proxies.getProxy();
+    Runnable outer =
+        () -> {
+          change("outer");
+          service.inOwnTransaction(() -> change("inner"));
+        };
+
+    afterACommit(() -> service.inOwnTransaction(outer));
+
+    assertSentAndStored("inner", "outer");
   }
 }

@@ -35,11 +35,14 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
@@ -49,6 +52,7 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.reactive.TransactionalOperatorExtensionsKt;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Hooks;
@@ -407,6 +411,42 @@ class R2dbcTransactionsTest {
     }
 
     assertThat(sent).containsExactly("kept");
+  }
+
+  /** The coroutine runs in the loop of {@code runBlocking}, with no operator on the stack. */
+  @Test
+  @Tag("boot")
+  void aCoroutineWithinABlockingTransactionFollowsItsOwn() {
+    var blocking = new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"));
+
+    new TransactionTemplate(blocking)
+        .executeWithoutResult(
+            status -> {
+              publishInACoroutine("undone", false);
+              publishInACoroutine("kept", true);
+            });
+
+    assertThat(sent).containsExactly("kept");
+  }
+
+  private void publishInACoroutine(String name, boolean commit) {
+    try {
+      BuildersKt.<Unit>runBlocking(
+          EmptyCoroutineContext.INSTANCE,
+          (scope, caller) ->
+              TransactionalOperatorExtensionsKt.<Unit>executeAndAwait(
+                  TransactionalOperator.create(manager),
+                  (status, rest) -> {
+                    if (!commit) {
+                      status.setRollbackOnly();
+                    }
+                    send(name);
+                    return Unit.INSTANCE;
+                  },
+                  caller));
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /**

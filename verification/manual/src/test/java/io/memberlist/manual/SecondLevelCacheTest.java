@@ -361,5 +361,23 @@ class SecondLevelCacheTest {
 
       await().until(() -> !isCached(id));
     }
+
+    @Test
+    void evictingAllEntitiesOfAClassByHandIsRepeated() {
+      long id = newProduct();
+
+      factoryOf(a).getCache().evictEntityData(Product.class);
+
+      await().until(() -> !isCached(id));
+    }
+
+    @Test
+    void clearingARegionByHandIsRepeated() {
+      long id = newProduct();
+
+      factoryOf(a).getCache().evictRegion("products");
+
+      await().until(() -> !isCached(id));
+    }
   }
 }

@@ -2,13 +2,16 @@ package io.memberlist.spring.internal.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
+import static org.mockito.Mockito.CALLS_REAL_METHODS;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.withSettings;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +26,7 @@ import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.jcache.JCacheCache;
 import org.springframework.cache.jcache.JCacheCacheManager;
+import org.springframework.cache.support.AbstractValueAdaptingCache;
 import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.cache.support.SimpleCacheManager;
@@ -127,6 +131,21 @@ class ProxyClassTest {
     } catch (IllegalStateException e) {
       return e.getMessage();
     }
+  }
+
+  /** The proxy of an application's final cache extends this class instead. */
+  @Test
+  @Tag("boot")
+  void aProxyOfSpringsBaseClassStillAllowsNullValues() {
+    var target =
+        mock(
+            AbstractValueAdaptingCache.class,
+            withSettings().useConstructor(true).defaultAnswer(CALLS_REAL_METHODS));
+
+    var subclass = Proxies.subclass(AbstractValueAdaptingCache.class, FAIL_ON_WARNING);
+
+    var proxy = (AbstractValueAdaptingCache) subclass.orElseThrow().newProxy(target);
+    assertThat(proxy.isAllowNullValues()).isTrue();
   }
 
   @Test

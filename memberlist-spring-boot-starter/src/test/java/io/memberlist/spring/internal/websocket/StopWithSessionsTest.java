@@ -14,6 +14,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -46,8 +48,10 @@ class StopWithSessionsTest {
         "memberlist.join.seeds=" + seed);
   }
 
-  @Test
-  void whatListenersOfTheDisconnectsSendReachesTheOtherInstances(CapturedOutput log)
+  /** A context that only stops shuts its node down much earlier than one that closes. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void whatListenersOfTheDisconnectsSendReachesTheOtherInstances(boolean closes, CapturedOutput log)
       throws Exception {
     try (var staying = start("staying", "");
         var stopping = start("stopping", staying.seed())) {
@@ -64,7 +68,11 @@ class StopWithSessionsTest {
       }
       int logged = log.length();
 
-      stopping.close();
+      if (closes) {
+        stopping.close();
+      } else {
+        stopping.context().stop();
+      }
 
       await().until(() -> watcher.heard.stream().filter("gone"::equals).count() == 3);
       await().until(() -> staying.context().getBean(Room.class).departures.size() == 3);
