@@ -116,7 +116,7 @@ class SlowClientTest {
 
   private static String rest(Socket client) throws IOException {
     return new String(client.getInputStream().readNBytes((int) STORM_BYTES), UTF_8)
-        .replace("data: ", "data:"); // Spring began to write a blank, which means nothing
+        .replace("data: ", "data:"); // Spring began to write a space, which means nothing
   }
 
   /**
