@@ -9,7 +9,7 @@ public final class PlainText {
   private PlainText() {}
 
   /**
-   * Strips surrounding blanks, line ends, a byte-order mark, and one pair of quotes, which {@code
+   * Strips surrounding spaces, line ends, a byte-order mark, and one pair of quotes, which {@code
    * docker run --env-file} takes for a part of the value.
    */
   public static String of(String text) {
@@ -34,7 +34,7 @@ public final class PlainText {
     return text.substring(from, to);
   }
 
-  /** Splits a list at commas, semicolons, blanks and line ends. */
+  /** Splits a list at commas, semicolons, spaces and line ends. */
   public static List<String> words(String text) {
     var words = new ArrayList<String>();
     int from = 0;

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 public final class SeedList {
 
   /**
-   * Matches a host and port with blanks around the colon, as in YAML. The pattern limits a host to
+   * Matches a host and port with spaces around the colon, as in YAML. The pattern limits a host to
    * 255 characters and never backtracks, so matching takes linear time.
    */
   private static final Pattern APART =
@@ -20,7 +20,7 @@ public final class SeedList {
   private SeedList() {}
 
   /**
-   * Returns the seeds in some texts, separated by line ends, blanks, commas or semicolons. Empty
+   * Returns the seeds in some texts, separated by line ends, spaces, commas or semicolons. Empty
    * entries and comments are left out.
    */
   public static List<String> of(Collection<String> texts) {
@@ -33,7 +33,7 @@ public final class SeedList {
     return entries;
   }
 
-  /** Splits a line. A node name may contain blanks, so the words before a slash are one name. */
+  /** Splits a line. A node name may contain spaces, so the words before a slash are one name. */
   private static void split(String line, List<String> entries) {
     var hosts = new ArrayList<String>(); // these may turn out to begin a node name
     int from = 0;

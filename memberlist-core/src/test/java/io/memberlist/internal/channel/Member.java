@@ -37,7 +37,7 @@ final class Member implements ChannelHost, ChannelHandler, RateLimitedLog.Sink {
   final Channel channel;
   final Statistics statistics = new Statistics();
 
-  /** Messages as {@code sender:text} without trailing blanks, and gaps as {@code sender!CAUSE}. */
+  /** Messages as {@code sender:text} without trailing spaces, and gaps as {@code sender!CAUSE}. */
   final List<String> heard = new ArrayList<>();
 
   final List<String> refusals = new ArrayList<>();
@@ -88,7 +88,7 @@ final class Member implements ChannelHost, ChannelHandler, RateLimitedLog.Sink {
     channel.send(text.getBytes(UTF_8));
   }
 
-  /** Sends the numbers from {@code from} to before {@code to}, padded with blanks. */
+  /** Sends the numbers from {@code from} to before {@code to}, padded with spaces. */
   void sendNumbers(int from, int to, int size) {
     for (int i = from; i < to; i++) {
       send(i + " ".repeat(Math.max(0, size - String.valueOf(i).length())));

@@ -2,7 +2,7 @@ package io.memberlist.internal.codec;
 
 import java.util.HexFormat;
 
-/** Bytes as the specification writes them: hex, with blanks and line breaks where it helps. */
+/** Bytes as the specification writes them: hex, with spaces and line breaks where it helps. */
 public final class Hex {
 
   private Hex() {}

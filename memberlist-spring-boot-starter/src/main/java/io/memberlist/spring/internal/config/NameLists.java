@@ -19,7 +19,7 @@ public final class NameLists {
         .toList();
   }
 
-  /** Returns whole items, because a name may have a blank in it. */
+  /** Returns whole items, because a name may have a space in it. */
   public static Set<String> items(Collection<String> typed) {
     var items = new LinkedHashSet<String>();
     for (var item : typed) {
