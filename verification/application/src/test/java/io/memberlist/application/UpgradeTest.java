@@ -10,7 +10,7 @@ class UpgradeTest {
 
   @Test
   void aRolloutWithSurgeFromTheLastReleaseLosesNothing() throws Exception {
-    assertNothingIsLost("dcb6bdaa");
+    assertNothingIsLost("df229998");
   }
 
   /** That release needs a list of caches, and does not keep Hibernate's cache fresh. */
