@@ -3,6 +3,7 @@ package io.memberlist.spring.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorAutoConfiguration;
 import io.memberlist.spring.internal.status.FeatureStatus;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +29,7 @@ import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.web.context.request.RequestContextHolder;
@@ -170,6 +173,64 @@ class OwnSchedulerTest {
               var run = context.getBean(MemberlistCoordinator.class).runNow("daily").join();
 
               assertThat(run.exceptionType()).isNull();
+            });
+  }
+
+  static class Invoices {
+    static final ThreadLocal<String> TENANT = new ThreadLocal<>();
+    private final List<String> served = new CopyOnWriteArrayList<>();
+
+    @Scheduled(fixedRate = 3_600_000)
+    @RunOnCoordinator
+    public void send() {
+      served.add(TENANT.get());
+    }
+
+    public List<String> served() {
+      return served;
+    }
+  }
+
+  @Test
+  void aLateRunServesEveryTenantOfASchedulerThatRepeatsItsTasks() {
+    var called = new AtomicBoolean();
+    var scheduler = new SimpleAsyncTaskScheduler();
+    scheduler.setTaskDecorator(
+        task ->
+            () -> {
+              for (var tenant : List.of("a", "b", "c")) {
+                Invoices.TENANT.set(tenant);
+                task.run();
+              }
+              called.set(true);
+            });
+    runner
+        .withBean("taskScheduler", SimpleAsyncTaskScheduler.class, () -> scheduler)
+        .withUserConfiguration(Invoices.class)
+        .withPropertyValues(
+            "spring.application.name=shop",
+            "memberlist.name=first",
+            "memberlist.coordinator.min-members=2")
+        .run(
+            first -> {
+              var served = first.getBean(Invoices.class).served();
+              await().atMost(LONG).untilTrue(called);
+              assertThat(served).as("without a coordinator").isEmpty();
+
+              var seed = first.getBean(Memberlist.class).localNode().addressText();
+              runner
+                  .withPropertyValues(
+                      "spring.application.name=shop",
+                      "memberlist.name=second",
+                      "memberlist.coordinator.min-members=2",
+                      "memberlist.join.seeds=" + seed)
+                  .withUserConfiguration(Daily.class)
+                  .run(
+                      second ->
+                          await()
+                              .atMost(LONG)
+                              .untilAsserted(
+                                  () -> assertThat(served).containsExactly("a", "b", "c")));
             });
   }
 }

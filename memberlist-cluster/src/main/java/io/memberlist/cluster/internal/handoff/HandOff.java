@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 /** Hands a task off so that the caller knows whether it will run, and can undo or repeat that. */
 public final class HandOff {
 
+  private static final Object WITHDRAWN = new Object();
+
   private HandOff() {}
 
   /**
@@ -15,17 +17,18 @@ public final class HandOff {
    * @throws NoThreadException in a shortage. The task then never runs, even if a pool has kept it.
    */
   public static void to(Executor executor, Runnable task) {
-    // The first thread to claim the task either runs or withdraws it.
-    var claimedBy = new AtomicReference<@Nullable Thread>();
+    // The first thread to claim the task either runs or withdraws it. Unless it is withdrawn, an
+    // application's executor may run it repeatedly: for each tenant, or after a failure.
+    var claimedBy = new AtomicReference<@Nullable Object>();
     try {
       executor.execute(
           () -> {
-            if (claimedBy.compareAndSet(null, Thread.currentThread())) {
+            if (claimedBy.compareAndExchange(null, Thread.currentThread()) != WITHDRAWN) {
               task.run();
             }
           });
     } catch (OutOfMemoryError e) {
-      var runner = claimedBy.compareAndExchange(null, Thread.currentThread());
+      var runner = claimedBy.compareAndExchange(null, WITHDRAWN);
       if (runner == null) {
         throw new NoThreadException(e);
       }

@@ -9,7 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** However an executor fails, a task runs at most once, and the caller knows whether it does. */
+/** However an executor fails, the caller knows whether the executor runs the task. */
 class HandOffTest {
 
   private final OutOfMemoryError error = new OutOfMemoryError();
@@ -54,5 +54,22 @@ class HandOffTest {
 
     assertThatThrownBy(() -> HandOff.orRunHere(Runnable::run, task)).isSameAs(error);
     assertThat(runs).hasValue(1);
+  }
+
+  @Test
+  void anExecutorMayRetryATaskOnAnotherThread() {
+    var queue = new ArrayList<Runnable>();
+    HandOff.to(
+        queue::add,
+        () -> {
+          if (runs.incrementAndGet() == 1) {
+            throw new IllegalStateException();
+          }
+        });
+
+    assertThatThrownBy(queue.get(0)::run).isInstanceOf(IllegalStateException.class);
+    CompletableFuture.runAsync(queue.get(0), body -> new Thread(body).start()).join();
+
+    assertThat(runs).hasValue(2);
   }
 }
