@@ -14,7 +14,6 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
-import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
  * Warns at startup about settings that Boot accepts but that are probably mistakes: unknown {@code
@@ -59,11 +58,13 @@ public final class PropertyAdvice {
 
   private final Environment environment;
   private final KnownProperties known;
+  private final ValuesInEffect inEffect;
   private final Set<String> loggedOnce = new LinkedHashSet<>();
 
-  private PropertyAdvice(Environment environment, KnownProperties known) {
+  private PropertyAdvice(ConfigurableEnvironment environment, KnownProperties known) {
     this.environment = environment;
     this.known = known;
+    inEffect = new ValuesInEffect(environment.getPropertySources(), known);
   }
 
   /** Logs one line per finding. */
@@ -71,7 +72,7 @@ public final class PropertyAdvice {
     try {
       var known = KnownProperties.ofStarter();
       if (environment instanceof ConfigurableEnvironment configurable && !known.isEmpty()) {
-        new PropertyAdvice(environment, known).check(configurable);
+        new PropertyAdvice(configurable, known).check(configurable);
       }
     } catch (IOException e) {
       log.debug("Could not read the configuration metadata; skipping the property checks", e);
@@ -89,8 +90,7 @@ public final class PropertyAdvice {
   }
 
   private void check(PropertySource<?> source, String name) throws IOException {
-    boolean environmentVariable =
-        source instanceof SystemEnvironmentPropertySource && name.indexOf('.') < 0;
+    boolean environmentVariable = ValuesInEffect.isVariable(source, name);
     var lowerCase = name.toLowerCase(Locale.ROOT);
     var prefix = WRONG_PREFIX.matcher(lowerCase);
     if (prefix.lookingAt()) {
@@ -105,13 +105,16 @@ public final class PropertyAdvice {
             && !isPort(source, name)) {
       return;
     }
-    var property = known.find(name, environmentVariable);
+    var property = inEffect.propertyOf(source, name);
     if (property == null) {
       warnUnknown(source, name, environmentVariable);
       return;
     }
     if (!known.takesSeveral(property)) {
       checkSingleValue(source, name, property);
+    }
+    if (inEffect.isOverridden(source, name, property)) {
+      return;
     }
     if (!KEY_PROPERTIES.contains(property)) {
       checkPlaceholder(source, name);
@@ -148,7 +151,7 @@ public final class PropertyAdvice {
   }
 
   private void warnUnknown(PropertySource<?> source, String name, List<String> suggestions) {
-    if (!loggedOnce.add(name)) {
+    if (inEffect.isReferredTo(source, name) || !loggedOnce.add(name)) {
       return;
     }
     if (looksLikeKey(source, name)) {
@@ -192,7 +195,7 @@ public final class PropertyAdvice {
 
   private void checkSingleValue(PropertySource<?> source, String name, String property) {
     var entry = FIRST_ENTRY.matcher(name);
-    if (entry.find() && loggedOnce.add(property + "[0]")) {
+    if (entry.find() && !inEffect.isReferredTo(source, name) && loggedOnce.add(property + "[0]")) {
       log.warn(
           "{} takes one value, so the list in {} is ignored; give a single value instead",
           name.substring(0, entry.start()),

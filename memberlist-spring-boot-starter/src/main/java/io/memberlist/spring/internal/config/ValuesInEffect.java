@@ -1,0 +1,131 @@
+package io.memberlist.spring.internal.config;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.PropertySources;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.StringUtils;
+
+/**
+ * Tells which entries of the property sources reach the starter's properties, directly or through a
+ * placeholder.
+ */
+final class ValuesInEffect {
+
+  /** Matches a list's entry as a config tree names it, such as {@code seeds.0}. */
+  private static final Pattern DOTTED_INDEX = Pattern.compile("(.+)\\.(\\d{1,3})");
+
+  private final PropertySources sources;
+  private final KnownProperties known;
+
+  /** In the order of precedence. */
+  private final List<ConfigurationPropertySource> relaxedSources = new ArrayList<>();
+
+  private @Nullable Map<String, String> placeholders;
+
+  ValuesInEffect(PropertySources sources, KnownProperties known) {
+    this.sources = sources;
+    this.known = known;
+    sources.stream()
+        .map(ConfigurationPropertySource::from)
+        .filter(Objects::nonNull)
+        .forEach(relaxedSources::add);
+  }
+
+  static boolean isVariable(PropertySource<?> source, String name) {
+    return source instanceof SystemEnvironmentPropertySource && name.indexOf('.') < 0;
+  }
+
+  /**
+   * Returns the known property that an entry sets, or null. A list ends at the first missing index.
+   */
+  @Nullable String propertyOf(PropertySource<?> source, String name) {
+    var entry = DOTTED_INDEX.matcher(name);
+    var list = entry.matches() ? known.find(entry.group(1), false) : null;
+    if (list == null || !known.isList(list)) {
+      return known.find(name, isVariable(source, name));
+    }
+    var indexes = IntStream.rangeClosed(0, Integer.parseInt(entry.group(2)));
+    return indexes.allMatch(i -> source.containsProperty(entry.group(1) + "." + i)) ? list : null;
+  }
+
+  /**
+   * Returns whether a source of higher precedence replaces an entry of a known property. Spring
+   * Boot replaces a list as a whole, and a map key by key.
+   */
+  boolean isOverridden(PropertySource<?> source, String name, String property) {
+    var whole =
+        known.isMap(property)
+            ? ConfigurationPropertyName.adapt(name, isVariable(source, name) ? '_' : '.')
+            : ConfigurationPropertyName.of(property);
+    var forms = known.isList(property) ? List.of(whole, whole.append("[0]")) : List.of(whole);
+    return relaxedSources.stream()
+        .takeWhile(higher -> !source.equals(higher.getUnderlyingSource()))
+        .anyMatch(
+            higher ->
+                forms.stream().anyMatch(form -> higher.getConfigurationProperty(form) != null));
+  }
+
+  /**
+   * Returns whether a value in effect refers to the entry. Another spelling counts if it has led to
+   * the entry's value, as {@code ${memberlist.key}} does for the variable {@code MEMBERLIST_KEY}.
+   */
+  boolean isReferredTo(PropertySource<?> source, String name) {
+    if (placeholders == null) {
+      placeholders = findPlaceholders();
+    }
+    var value = String.valueOf(source.getProperty(name));
+    return placeholders.containsKey(name)
+        || placeholders.entrySet().stream()
+            .anyMatch(
+                each ->
+                    relaxed(each.getKey()).equals(relaxed(name)) && each.getValue().equals(value));
+  }
+
+  private static String relaxed(String name) {
+    return name.toLowerCase(Locale.ROOT).replaceAll("[-_.]", "");
+  }
+
+  /** Resolves the values in effect as binding does, and returns what each placeholder led to. */
+  private Map<String, String> findPlaceholders() {
+    var found = new HashMap<String, String>();
+    var resolver =
+        new PropertySourcesPlaceholdersResolver(sources) {
+          @Override
+          protected @Nullable String resolvePlaceholder(String placeholder) {
+            var value = super.resolvePlaceholder(placeholder);
+            if (value != null) {
+              found.put(placeholder, value);
+            }
+            return value;
+          }
+        };
+    for (var source : sources) {
+      if (source instanceof EnumerablePropertySource<?> enumerable) {
+        Stream.of(enumerable.getPropertyNames())
+            .filter(name -> name.startsWith("spring.config.import") || isInEffect(source, name))
+            .forEach(name -> resolver.resolvePlaceholders(source.getProperty(name)));
+      }
+    }
+    return found;
+  }
+
+  private boolean isInEffect(PropertySource<?> source, String name) {
+    var property =
+        StringUtils.startsWithIgnoreCase(name, "memberlist") ? propertyOf(source, name) : null;
+    return property != null && !isOverridden(source, name, property);
+  }
+}
