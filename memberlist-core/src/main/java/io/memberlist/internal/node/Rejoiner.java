@@ -4,6 +4,7 @@ import io.memberlist.JoinResult;
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.LogText;
+import io.memberlist.internal.net.CurrentSeeds;
 import io.memberlist.internal.net.FormerMember;
 import io.memberlist.internal.table.PushPullChecks.StateComparison;
 import io.memberlist.transport.Address;
@@ -123,17 +124,25 @@ final class Rejoiner {
     }
   }
 
-  /** Returns the seeds of all joins so far and those that the application supplies. May block. */
+  /**
+   * Returns the seeds of all joins so far, unless their source has withdrawn them, and those that
+   * the application supplies now. May block.
+   */
   Set<String> seeds() {
     var all = new LinkedHashSet<>(localNode.seeds.all());
     var supplier = localNode.config().rejoinSeeds();
+    var supplied = new ArrayList<String>();
     if (supplier != null) {
       try {
-        all.addAll(supplier.get());
+        supplied.addAll(supplier.get());
       } catch (Throwable e) {
         log(Level.WARN, "The source of rejoin seeds failed: " + e);
       }
     }
+    if (supplier instanceof CurrentSeeds current) {
+      all.removeIf(current.withdrawn()); // The address may belong to another cluster by now.
+    }
+    all.addAll(supplied);
     return all;
   }
 

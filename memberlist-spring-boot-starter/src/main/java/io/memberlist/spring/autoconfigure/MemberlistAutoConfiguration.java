@@ -167,7 +167,7 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
         MemberlistLifecycle.restartOnFailure(beans.getBeanProvider(MemberlistLifecycle.class)));
     // Not a method reference: Eclipse would link that to the builder's package-private superclass.
     transport.ifAvailable(bean -> builder.transportFactory(bean));
-    builder.rejoinSeeds(seeds::forJoin);
+    builder.rejoinSeeds(seeds.forRejoin());
     if (WorkerThreads.areVirtual(environment)) {
       builder.streamThreads(WorkerThreads.of(environment, factory.name(), "stream"));
     }
