@@ -110,6 +110,11 @@ final class ThreadedRuntime implements NodeRuntime {
   }
 
   @Override
+  public Instant realTime() {
+    return instant(nanoTime());
+  }
+
+  @Override
   public boolean submit(ProtocolTask task, TaskPriority priority, int bytes) {
     if (cluster.isAlone()) {
       scheduleSelfCheck(); // no packet will arrive to reveal that this task has stalled the thread

@@ -31,6 +31,14 @@ public interface NodeScheduler extends Executor {
   Instant instant(long nanos);
 
   /**
+   * Returns the current time as {@link #instant} counts it. A simulation returns the wall clock's
+   * instead, because the callers let their entries expire in real time.
+   */
+  default Instant realTime() {
+    return Instant.now();
+  }
+
+  /**
    * Queues a task for the protocol thread. Tasks of the same priority run in order.
    *
    * @param bytes the approximate memory that a {@code HIGH} or {@code LOW} task retains

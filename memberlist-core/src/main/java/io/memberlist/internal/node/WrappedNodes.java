@@ -3,6 +3,7 @@ package io.memberlist.internal.node;
 import io.memberlist.Memberlist;
 import io.memberlist.metrics.Statistics;
 import java.lang.ref.WeakReference;
+import java.time.Instant;
 import java.util.Map;
 import java.util.WeakHashMap;
 
@@ -19,6 +20,18 @@ public final class WrappedNodes {
 
   static synchronized void register(Statistics statistics, Memberlist node) {
     NODES.put(statistics, new WeakReference<>(node));
+  }
+
+  /**
+   * Returns the time to compare a member's dates with. It is that of the node's clock, which does
+   * not follow steps of the wall clock. A stopped, simulated or fake node gives the wall clock's.
+   */
+  public static Instant now(Memberlist wrapper) {
+    try {
+      return ((DefaultMemberlist) behind(wrapper)).now();
+    } catch (RuntimeException mockOrFake) {
+      return Instant.now();
+    }
   }
 
   /**

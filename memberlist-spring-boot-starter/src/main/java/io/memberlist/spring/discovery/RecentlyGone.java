@@ -3,6 +3,7 @@ package io.memberlist.spring.discovery;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
+import io.memberlist.internal.node.WrappedNodes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -107,8 +108,8 @@ final class RecentlyGone {
     }
   }
 
-  private static Duration age(Node node) {
-    return Duration.between(node.stateChange(), Instant.now());
+  private Duration age(Node node) {
+    return Duration.between(node.stateChange(), WrappedNodes.now(memberlist));
   }
 
   /**

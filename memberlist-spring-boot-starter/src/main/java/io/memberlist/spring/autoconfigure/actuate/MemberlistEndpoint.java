@@ -2,10 +2,10 @@ package io.memberlist.spring.autoconfigure.actuate;
 
 import io.memberlist.Memberlist;
 import io.memberlist.NodeState;
+import io.memberlist.internal.node.WrappedNodes;
 import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors.Events;
 import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors.Members;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -79,7 +79,7 @@ public class MemberlistEndpoint {
       case "keys" -> keys.keys();
       case "config" -> config.describe();
       case "events" -> new Events(events.recent());
-      case "prometheus" -> PrometheusTargets.of(memberlist, Instant.now());
+      case "prometheus" -> PrometheusTargets.of(memberlist, WrappedNodes.now(memberlist));
       case "instances" -> overview.instances();
       case "advice" -> overview.advice();
       default -> throw unknown(section);

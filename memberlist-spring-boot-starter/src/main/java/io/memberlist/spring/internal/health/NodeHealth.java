@@ -4,6 +4,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.Problem;
+import io.memberlist.internal.node.WrappedNodes;
 import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
@@ -72,7 +73,8 @@ public final class NodeHealth implements Supplier<HealthReport> {
               (name, node) ->
                   checks.put(
                       name,
-                      new NodeHealth(node, settings, board, problems, InstantSource.system())));
+                      new NodeHealth(
+                          node, settings, board, problems, () -> WrappedNodes.now(node))));
     }
     return new HealthChecks(checks);
   }

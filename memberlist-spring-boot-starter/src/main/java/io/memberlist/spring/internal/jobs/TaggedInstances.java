@@ -6,11 +6,11 @@ import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.cluster.Roster;
+import io.memberlist.internal.node.WrappedNodes;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.ApplicationInstances.Match;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -123,7 +123,7 @@ public final class TaggedInstances implements Roster {
         node.node(node.config().name())
             .map(local -> node.allNodes().stream().filter(each -> includes(local, each)).toList())
             .orElse(List.of());
-    var now = Instant.now();
+    var now = WrappedNodes.now(node);
     boolean settled =
         settleTime.isZero()
             || all.stream()
