@@ -186,7 +186,7 @@ public enum Metric {
       case CHANNEL_SENT -> "Messages sent on channels, each counted once";
       case CHANNEL_RECEIVED -> "Messages handed to the handlers of channels";
       case CHANNEL_FORGOTTEN ->
-          "Absent members and ended senders that this node no longer remembers for others";
+          "Absent members and ended senders of the last hour that this node no longer remembers for others";
       case CHANNEL_POSTPONED_PACKET, CHANNEL_POSTPONED_RELAY, CHANNEL_POSTPONED_STREAM ->
           "Repairs of channels that had to wait, because too many others were on trial";
       case CHANNEL_BUSY ->

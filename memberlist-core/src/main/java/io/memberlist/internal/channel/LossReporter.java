@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 
 /**
  * Tells other members about messages that they may have missed. A member that a sender never
@@ -31,6 +32,12 @@ final class LossReporter {
    * (reports of messages that they may have missed). The oldest entries are evicted first.
    */
   static final int MOST_REMEMBERED = 1024;
+
+  /**
+   * An evicted entry is counted and logged only if it is younger than this, because ordinary
+   * deployments fill both maps within days.
+   */
+  private static final long RECENT_NANOS = TimeUnit.HOURS.toNanos(1);
 
   /**
    * A member is assumed to have been unreachable from this long before it was suspected or dead
@@ -84,7 +91,7 @@ final class LossReporter {
       if (node.state() == NodeState.LEFT) {
         absences.remove(node.name());
       } else if (node.state() != NodeState.ALIVE && !wasAway) {
-        remember(absences, node.name(), new Absence(now, STILL_AWAY));
+        remember(absences, node.name(), new Absence(now, STILL_AWAY), Absence::from);
       } else if (node.state() == NodeState.ALIVE && absence != null && wasAway) {
         absences.put(node.name(), new Absence(absence.from, now));
         links.values().stream().filter(absence::mayHaveMissed).forEach(missed::add);
@@ -105,7 +112,7 @@ final class LossReporter {
   void linkEnded(LinkReport link) {
     var returned = new ArrayList<String>();
     synchronized (this) {
-      remember(links, link.key(), link);
+      remember(links, link.key(), link, LinkReport::lastMessageAt);
       absences.forEach(
           (name, absence) -> {
             if (absence.until != STILL_AWAY && absence.mayHaveMissed(link)) {
@@ -183,11 +190,11 @@ final class LossReporter {
     var receiver = link.receiver();
     boolean unknown = host.node(receiver).isEmpty();
     synchronized (this) {
-      remember(links, link.key(), link);
+      remember(links, link.key(), link, LinkReport::lastMessageAt);
       if (unknown) {
         var earlier = absences.get(receiver);
         long from = Math.min(link.lastMessageAt(), earlier == null ? STILL_AWAY : earlier.from);
-        remember(absences, receiver, new Absence(from, STILL_AWAY));
+        remember(absences, receiver, new Absence(from, STILL_AWAY), Absence::from);
       }
     }
     // Send only to a known node: each name gets a send queue, so made-up names could use unlimited
@@ -214,24 +221,27 @@ final class LossReporter {
     var key = new Key(link.session(), link.channel(), LinkReport.ANYBODY);
     boolean isNew = !links.containsKey(key);
     if (isNew) {
-      remember(links, key, link);
+      remember(links, key, link, LinkReport::lastMessageAt);
     }
     return isNew;
   }
 
-  private <K, V> void remember(Map<K, V> oldestFirst, K key, V value) {
+  private <K, V> void remember(Map<K, V> oldestFirst, K key, V value, ToLongFunction<V> time) {
     oldestFirst.remove(key);
     oldestFirst.put(key, value);
     if (oldestFirst.size() > MOST_REMEMBERED) {
-      oldestFirst.remove(oldestFirst.keySet().iterator().next());
-      host.count(Metric.CHANNEL_FORGOTTEN, 1);
-      forgot = true;
+      var oldest = oldestFirst.entrySet().iterator().next();
+      if (host.uptime() - time.applyAsLong(oldest.getValue()) < RECENT_NANOS) {
+        host.count(Metric.CHANNEL_FORGOTTEN, 1);
+        forgot = true;
+      }
+      oldestFirst.remove(oldest.getKey());
     }
   }
 
   /**
-   * Logs if {@link #remember} has evicted a record of an unreachable member or of possibly missed
-   * messages. Call this without holding this object's lock.
+   * Logs if {@link #remember} has evicted a recent record of an unreachable member or of possibly
+   * missed messages. Call this without holding this object's lock.
    */
   private void logIfForgot() {
     if (forgot) {

@@ -366,6 +366,19 @@ class LossReporterTest {
   }
 
   @Test
+  void absencesOfOverAnHourAgoAreForgottenQuietly() {
+    for (int i = 0; i < LossReporter.MOST_REMEMBERED; i++) {
+      away.learn("gone-" + i, DEAD);
+    }
+    network.runSeconds(3601);
+
+    away.learn("latest", DEAD);
+
+    assertThat(away.statistics.get(Metric.CHANNEL_FORGOTTEN)).isZero();
+    assertThat(away.logged).isEmpty();
+  }
+
+  @Test
   void aMalformedReportIsLogged() {
     sender.session.sender().send(LossReporter.REPORTS, new Named(List.of("away")), new byte[9]);
     network.runSeconds(1);
