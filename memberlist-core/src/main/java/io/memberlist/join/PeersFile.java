@@ -213,7 +213,10 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
   /** Runs on the JDK's timer thread, which is shared and so must not wait for a disk. */
   private void startWrite(Runnable write) {
     try {
-      new CompletableFuture<>().defaultExecutor().execute(write);
+      // Not the common pool: after one failure, it queues further tasks without starting a worker.
+      var writer = new Thread(write, "memberlist-peers-file");
+      writer.setDaemon(true);
+      writer.start();
     } catch (OutOfMemoryError noThread) {
       scheduleWrite();
     }

@@ -2,6 +2,7 @@ package io.memberlist.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Config;
 import io.memberlist.EventDelegate;
@@ -15,11 +16,15 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -144,5 +149,32 @@ class PeersFileTest {
     }
 
     assertThat(received).containsExactlyInAnyOrder(EventDelegate.class.getMethods());
+  }
+
+  /** After a shortage of threads, the common pool can be left without a worker. */
+  @Test
+  void theFileIsWrittenWhileTheCommonPoolRunsNothing() {
+    int workers = ForkJoinPool.getCommonPoolParallelism();
+    var busy = new CountDownLatch(workers);
+    var end = new Semaphore(0);
+    var file = folder.resolve("peers");
+    try (var peers = PeersFile.open(file)) {
+      for (int i = 0; i < workers; i++) {
+        ForkJoinPool.commonPool()
+            .execute(
+                () -> {
+                  busy.countDown();
+                  end.acquireUninterruptibly();
+                });
+      }
+      await().atMost(Duration.ofMinutes(1)).until(() -> busy.getCount() == 0);
+
+      peers.notifyJoin(node("me", 1, NodeState.ALIVE));
+      peers.notifyJoin(node("b", 2, NodeState.ALIVE));
+
+      await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(file).exists());
+    } finally {
+      end.release(workers);
+    }
   }
 }
