@@ -4,6 +4,7 @@ import static io.memberlist.spring.shortage.Trial.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.memberlist.spring.autoconfigure.MemberlistLifecycle;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.request.ClusterRequests;
@@ -387,9 +388,45 @@ class ThreadShortageTest {
       void assertWorks(Trial trial) {
         await(() -> isAnnouncedAsUp(trial));
       }
+    },
 
-      private boolean isAnnouncedAsUp(Trial trial) {
-        return !"0".equals(trial.instance.memberlist().localNode().tags().get("boot.up"));
+    READINESS_OF_A_STOPPED_NODE {
+      @Override
+      void prepare(Trial trial) {
+        READINESS.prepare(trial);
+        trial.instance.memberlist().shutdown();
+      }
+
+      @Override
+      void use(Trial trial) {
+        announce(trial, ReadinessState.ACCEPTING_TRAFFIC);
+        assertThat(trial.shortage.hasRefused()).isTrue();
+      }
+
+      @Override
+      void assertWorks(Trial trial) {
+        trial.bean(MemberlistLifecycle.class).startInBackground();
+        READINESS.assertWorks(trial);
+      }
+    },
+
+    READINESS_OF_A_NODE_THAT_HAS_LEFT {
+      @Override
+      void prepare(Trial trial) {
+        READINESS.prepare(trial);
+        trial.startGuest();
+        trial.instance.memberlist().leave(Duration.ofSeconds(30));
+      }
+
+      @Override
+      void use(Trial trial) {
+        READINESS_OF_A_STOPPED_NODE.use(trial);
+      }
+
+      @Override
+      void assertWorks(Trial trial) {
+        trial.instance.memberlist().join(List.of(trial.guest.localNode().addressText()));
+        READINESS.assertWorks(trial);
       }
     },
 
@@ -525,6 +562,10 @@ class ThreadShortageTest {
   private static void awaitFurtherRuns(Trial trial) {
     int before = Collections.frequency(trial.notes, "ran");
     await(() -> Collections.frequency(trial.notes, "ran") >= before + 2);
+  }
+
+  private static boolean isAnnouncedAsUp(Trial trial) {
+    return !"0".equals(trial.instance.memberlist().localNode().tags().get("boot.up"));
   }
 
   private static void announce(Trial trial, ReadinessState state) {

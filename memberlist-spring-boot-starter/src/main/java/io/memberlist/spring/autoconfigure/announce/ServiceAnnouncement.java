@@ -144,7 +144,7 @@ public final class ServiceAnnouncement
   /** Starts the checks of a new group, which stays down for as long as it gets no thread. */
   private void startChecks() {
     var checked = group;
-    if (checked != null && !checked.tryStart() && runningNode() != null) {
+    if (checked != null && !checked.tryStart() && !isStarting()) {
       memberlist.ifUnique(node -> retry.schedule(node, this::startChecks));
     }
   }
