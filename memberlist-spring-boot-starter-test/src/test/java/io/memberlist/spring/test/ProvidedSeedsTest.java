@@ -6,16 +6,20 @@ import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.SeedProvider;
+import io.memberlist.spring.autoconfigure.Seeds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 
 /**
@@ -144,6 +148,31 @@ class ProvidedSeedsTest {
               cluster.heal();
               cluster.advance(MANY_ROUNDS);
               assertThat(node.numMembers()).isEqualTo(3);
+            });
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aCheckedExceptionIsLoggedAndTheOtherSeedsAreJoined(CapturedOutput output) {
+    begin(Outage.CHECKED_EXCEPTION);
+
+    instance("peer-1")
+        .run(context -> assertThat(context.getBean(Memberlist.class).node("peer-1")).isPresent());
+
+    assertThat(output).contains("failed and was skipped", "IOException: the registry is down");
+  }
+
+  @Test
+  void anInterruptOfTheProviderIsKept() {
+    instance("peer-1")
+        .run(
+            context -> {
+              registry = () -> throwUndeclared(new InterruptedException());
+
+              var seeds = context.getBean(Seeds.class).forJoin();
+
+              assertThat(Thread.interrupted()).isTrue();
+              assertThat(seeds).containsExactly("peer-1");
             });
   }
 }
