@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -64,6 +65,9 @@ final class Loopback {
   private static final List<String> TEST_FOLDERS =
       List.of("/test-classes/", "/resources/test/", "/out/test/", "/bin/test/", "/src/test/");
 
+  /** Matches the resources of Gradle's further source sets, such as {@code integrationTest}. */
+  private static final Pattern GRADLE_TEST_SUITE = Pattern.compile("/build/resources/(?!main/)");
+
   private Loopback() {}
 
   /** Keeps later calls of {@link #apply} from changing the context. */
@@ -92,9 +96,23 @@ final class Loopback {
       var binder = new Binder(ConfigurationPropertySources.from(environment.getPropertySources()));
       var seeds = binder.bind(SEEDS, Bindable.listOf(String.class));
       defaults.put(TestMode.ALONE, !seeds.isBound() || seeds.get().isEmpty());
+      if (seeds.isBound() && hasSeedsOfMainProfile(environment, profiles)) {
+        defaults.put(TestMode.PROFILE_SEEDS, String.join(",", seeds.get()));
+      }
     }
     defaults.putAll(given);
     addDefaults(environment.getPropertySources(), defaults);
+  }
+
+  /** Such seeds apply, but may be meant for real instances, like those of a profile "dev". */
+  private static boolean hasSeedsOfMainProfile(
+      ConfigurableEnvironment environment, List<String> profiles) {
+    return environment.getPropertySources().stream()
+        .filter(source -> sets(source, SEEDS))
+        .findFirst()
+        .filter(source -> isOfProfile(source, profiles) && !isTestResource(source))
+        .filter(source -> !GRADLE_TEST_SUITE.matcher(path(source)).find())
+        .isPresent();
   }
 
   private static void override(
@@ -114,7 +132,7 @@ final class Loopback {
             files.stream()
                 .filter(file -> sets(file, name))
                 .findFirst()
-                .filter(file -> !belongsToTest(file, profiles))
+                .filter(file -> !isTestResource(file) && !isOfProfile(file, profiles))
                 .ifPresent(file -> overrides.putAll(replacement(name, value, given))));
     if ("".equals(overrides.get(SEEDS))) {
       log.info(
@@ -155,15 +173,15 @@ final class Loopback {
             || source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT);
   }
 
-  /**
-   * Returns whether the source is a test resource, or is active only under a profile of the test.
-   */
-  private static boolean belongsToTest(PropertySource<?> file, List<String> profiles) {
-    var path = path(file);
-    var name = StringUtils.stripFilenameExtension(path);
+  private static boolean isTestResource(PropertySource<?> file) {
+    return TEST_FOLDERS.stream().anyMatch(path(file)::contains);
+  }
+
+  /** Returns whether the source is active only under a profile of the test. */
+  private static boolean isOfProfile(PropertySource<?> file, List<String> profiles) {
+    var name = StringUtils.stripFilenameExtension(path(file));
     var condition = file.getProperty("spring.config.activate.on-profile");
-    return TEST_FOLDERS.stream().anyMatch(path::contains)
-        || profiles.stream().anyMatch(profile -> name.endsWith("-" + profile))
+    return profiles.stream().anyMatch(profile -> name.endsWith("-" + profile))
         || condition != null
             && Profiles.of(condition.toString()).matches(profiles::contains)
             && !Profiles.of(condition.toString()).matches(profile -> false);

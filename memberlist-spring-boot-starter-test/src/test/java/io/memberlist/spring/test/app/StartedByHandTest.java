@@ -99,4 +99,42 @@ class StartedByHandTest {
     assertThatThrownBy(() -> application().run("--memberlist.test.enabled=false"))
         .hasRootCauseInstanceOf(InvalidMemberlistKeyException.class);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "classes/application.yml,          unrelated=1,                          true,  1",
+    "classes/application-dev.yml,      unrelated=1,                          true,  1",
+    "build/resources/main/application.yml, unrelated=1,                      true,  1",
+    "build/resources/it/application.yml, unrelated=1,                        true,  0",
+    "test-classes/application.yml,     unrelated=1,                          true,  0",
+    "test-classes/application-dev.yml, unrelated=1,                          true,  0",
+    "classes/application.yml,          memberlist.join.seeds=localhost:7946, true,  0",
+    "classes/application.yml,          memberlist.test.network=true,         true,  0",
+    "classes/application.yml,          memberlist.join.seeds=,               false, 0",
+    "classes/application.yml,          memberlist.standalone=true,           false, 0"
+  })
+  @ExtendWith(OutputCaptureExtension.class)
+  void theSeedsOfAProfileInTheMainResourcesAreWarnedOfOnce(
+      String path, String property, boolean used, int warnings, CapturedOutput output)
+      throws IOException {
+    var file = folder.resolve(path);
+    var resources = Files.createDirectories(file.getParent());
+    var condition = path.contains("-dev") ? "" : "spring.config.activate.on-profile: dev\n";
+    Files.writeString(
+        file, condition + "memberlist.join.seeds: ${UNSET_SEEDS:localhost:7946,localhost:7947}");
+
+    try (var context =
+        new SpringApplicationBuilder(TestedApplication.class)
+            .profiles("dev")
+            .properties(
+                "spring.config.location=file:" + resources + "/", "memberlist.auto-startup=false")
+            .run("--" + property)) {
+      var seeds = context.getBean(Seeds.class);
+      assertThat(seeds.forJoin().contains("localhost:7946")).isEqualTo(used);
+      assertThat(seeds.get()).isEqualTo(seeds.forJoin());
+    }
+    assertThat(output.getAll().lines().filter(line -> line.contains("join real instances")))
+        .hasSize(warnings)
+        .allMatch(line -> line.contains("localhost:7946 in memberlist.join.seeds"));
+  }
 }

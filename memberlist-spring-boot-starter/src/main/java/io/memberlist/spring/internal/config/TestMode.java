@@ -1,5 +1,8 @@
 package io.memberlist.spring.internal.config;
 
+import io.memberlist.SettingText;
+import java.util.List;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
@@ -17,6 +20,11 @@ public final class TestMode {
 
   /** The test starter sets this for a cluster in memory, to the number of simulated members. */
   public static final String PEERS = "memberlist.test.peers";
+
+  /**
+   * The test starter sets this to the seeds that a test takes from a profile in the main resources.
+   */
+  public static final String PROFILE_SEEDS = "memberlist.test.profile-seeds";
 
   private static final String STANDALONE = "memberlist.standalone";
 
@@ -37,6 +45,14 @@ public final class TestMode {
     return isSet(environment, ENABLED)
         && !isSet(environment, NETWORK)
         && !environment.containsProperty(PEERS);
+  }
+
+  /** Returns the value of {@link #PROFILE_SEEDS}, cleaned up like that of the seeds' property. */
+  public static List<String> profileSeeds(Environment environment) {
+    return SettingText.list(
+        Binder.get(environment)
+            .bind(PROFILE_SEEDS, Bindable.listOf(String.class))
+            .orElseGet(List::of));
   }
 
   private static boolean isSet(Environment environment, String property) {
