@@ -285,11 +285,20 @@ final class Probe implements AckHandlers.AckHandler {
           public void expired(long then) {
             if (member.probeStats().streamOnly()
                 && member.streamOnlyProbes >= STREAM_ONLY_PROBES_TO_WARN) {
-              var text = "Reached " + target.name() + " over TCP but not over UDP; is UDP blocked?";
-              log(Level.WARN, text);
+              warnOfBlockedUdp();
             }
           }
         });
+  }
+
+  private void warnOfBlockedUdp() {
+    var text = "Reached " + target.name() + " over TCP but not over UDP; is UDP blocked?";
+    if (target.address().isIpv6() || context.localAddress.isIpv6()) {
+      text +=
+          " If the port is open only for IPv4 or only for IPv6, set advertiseNetwork"
+              + " (memberlist.advertise-network) to a network of that kind on all members";
+    }
+    log(Level.WARN, text);
   }
 
   private void suspect(long now) {

@@ -19,6 +19,11 @@ public record NodeAddress(byte[] ip, int port) implements Comparable<NodeAddress
     return ip.length == 4 || ip.length == 16;
   }
 
+  /** Returns whether this is an IPv6 address, other than the mapped form of an IPv4 address. */
+  public boolean isIpv6() {
+    return IpAddress.unmapped(ip).length == 16;
+  }
+
   public NodeAddress withPort(int other) {
     return other == port ? this : new NodeAddress(ip, other);
   }

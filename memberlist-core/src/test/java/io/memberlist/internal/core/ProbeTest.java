@@ -9,11 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.NodeState;
 import io.memberlist.internal.core.Output.SendResult;
 import io.memberlist.internal.core.Output.StreamResult;
+import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.IndirectPing;
 import io.memberlist.internal.wire.Nack;
+import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.internal.wire.Suspect;
 import io.memberlist.metrics.Metric;
@@ -482,5 +484,37 @@ class ProbeTest {
 
   private static long millis(long millis) {
     return ofMillis(millis).toNanos();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10.0.0.1, 10.0.0.4, false",
+    "::ffff:10.0.0.1, ::ffff:10.0.0.4, false",
+    "fd00::1, 10.0.0.4, true",
+    "10.0.0.1, fd00::4, true"
+  })
+  void theWarningOfBlockedUdpNamesTheNetworkIfEitherMemberHasIpv6(
+      String own, String other, boolean named) {
+    var node =
+        ProtocolFixture.startedAt(
+            new NodeAddress(IpAddress.parse(own), 7946),
+            c ->
+                c.probeInterval(ofMillis(200))
+                    .probeTimeout(ofMillis(10))
+                    .pushPullInterval(Duration.ZERO));
+    node.hears(
+        MembershipFixture.alive("m4", 1, new NodeAddress(IpAddress.parse(other), 7946), null));
+
+    for (int i = 0; i < 40; i++) {
+      node.awaitPing("m4");
+      node.passMillis(10);
+      var stream = node.output.streamPings.get(node.output.streamPings.size() - 1);
+      node.protocol.onStreamEnded(stream.streamId(), StreamResult.SUCCESS, node.now);
+    }
+
+    assertThat(node.output.logs)
+        .filteredOn(line -> line.text().contains("is UDP blocked?"))
+        .isNotEmpty()
+        .allMatch(line -> line.text().contains("memberlist.advertise-network") == named);
   }
 }

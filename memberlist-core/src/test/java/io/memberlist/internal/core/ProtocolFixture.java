@@ -59,20 +59,23 @@ final class ProtocolFixture {
     }
   }
 
-  private ProtocolFixture(Protocol.Options options, UnaryOperator<Config.Builder> settings) {
+  private ProtocolFixture(NodeAddress address, UnaryOperator<Config.Builder> settings) {
     var config = settings.apply(Config.lan().name("me")).build();
-    protocol =
-        new Protocol(config, options, MembershipFixture.OWN_ADDRESS, null, output, hooks, chance);
+    protocol = new Protocol(config, Protocol.Options.DEFAULT, address, null, output, hooks, chance);
   }
 
   /** A core that was not started. */
   static ProtocolFixture stopped(UnaryOperator<Config.Builder> settings) {
-    return new ProtocolFixture(Protocol.Options.DEFAULT, settings);
+    return new ProtocolFixture(MembershipFixture.OWN_ADDRESS, settings);
   }
 
   /** A core that runs. */
   static ProtocolFixture started(UnaryOperator<Config.Builder> settings) {
-    var node = stopped(settings);
+    return startedAt(MembershipFixture.OWN_ADDRESS, settings);
+  }
+
+  static ProtocolFixture startedAt(NodeAddress address, UnaryOperator<Config.Builder> settings) {
+    var node = new ProtocolFixture(address, settings);
     node.protocol.start(node.now);
     node.chance.constant = false;
     return node;
