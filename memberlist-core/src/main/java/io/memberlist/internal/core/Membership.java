@@ -291,7 +291,12 @@ final class Membership {
     if (context.isLocal(record)) {
       refute(message.incarnation());
       context.output.outOfTouch();
-      notifier.log(Level.WARN, "Refuted a suspect message about this node from " + message.from());
+      // this node is its own accuser if it has found the suspicion in a state exchange
+      var source =
+          context.isLocal(message.from())
+              ? "another member's list, which had it as suspected or dead; that is normal after a crash"
+              : message.from();
+      notifier.log(Level.WARN, "Refuted a suspect message about this node from " + source);
       return;
     }
     broadcasts.queue(record.name(), message, null);

@@ -294,4 +294,18 @@ class RefuteTest {
 
     assertThat(node.incarnation("me")).isEqualTo(refuted ? 5 : 1);
   }
+
+  @ParameterizedTest
+  @CsvSource({"1", "2"})
+  void theLogNamesAnAccuserOnlyIfItIsAnotherMember(int suspectedOrDead) {
+    node.merges(new PushNodeState("me", OWN_ADDRESS, null, 4, suspectedOrDead, VERSIONS));
+    node.learns(new Suspect(5, "me", "x"));
+
+    assertThat(node.output.logs)
+        .extracting(line -> line.level() + " " + line.text())
+        .containsExactly(
+            "WARN Refuted a suspect message about this node from another member's list, which had"
+                + " it as suspected or dead; that is normal after a crash",
+            "WARN Refuted a suspect message about this node from x");
+  }
 }
