@@ -153,12 +153,15 @@ class VirtualMemberlistTest {
   }
 
   @Test
-  void whatOthersDoNotConfirmExpires() {
+  void whatIsNotGossipedInTimeExpires() {
     cluster.partition("node-1");
 
+    assertThatThrownBy(() -> one.updateNode(ofMillis(50)))
+        .isInstanceOf(OperationTimeoutException.class)
+        .hasMessageContaining("had not finished gossiping it within 50 ms");
     assertThatThrownBy(() -> one.leave(ofMillis(50)))
         .isInstanceOf(OperationTimeoutException.class)
-        .hasMessageContaining("not confirmed");
+        .hasMessageContaining("had not finished gossiping the leave within 50 ms");
     assertThatThrownBy(() -> one.leave(ofMillis(-1))).isInstanceOf(IllegalArgumentException.class);
   }
 

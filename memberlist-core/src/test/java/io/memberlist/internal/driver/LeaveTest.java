@@ -99,13 +99,13 @@ class LeaveTest {
   }
 
   @Test
-  void whatIsNotConfirmedInTimeHasLeftAllTheSame() {
+  void whatIsNotGossipedInTimeHasLeftAllTheSame() {
     var pair =
         nodes.pair(c -> c.gossipInterval(Duration.ofMinutes(1)).probeInterval(Duration.ZERO));
 
     assertThatThrownBy(() -> pair.get(0).leave(Duration.ofMillis(20)))
         .isInstanceOf(OperationTimeoutException.class)
-        .hasMessageContaining("left, not confirmed by others")
+        .hasMessageContaining("left, but had not finished gossiping")
         .hasMessageContaining("20 ms");
 
     Nodes.eventually(() -> pair.get(0).status() == Status.LEFT);
