@@ -1,9 +1,18 @@
 package io.memberlist.research.topics;
 
+import static io.memberlist.research.topics.Contender.CHANNEL;
+import static io.memberlist.research.topics.Contender.EVENTS;
+import static io.memberlist.research.topics.Contender.HAZELCAST;
+import static io.memberlist.research.topics.Contender.JGROUPS;
+import static io.memberlist.research.topics.Contender.NESTED_EVENTS;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
 import io.memberlist.research.peers.Benchmarks;
 import io.memberlist.research.topics.SimulatedTopic.Cost;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.text.NumberFormat;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,22 +22,24 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /**
  * Measures cluster events, channels and cache evictions, one system at a time. With {@code
  * -Ddocs=write} the results of a whole run replace their tables in {@code docs/figures.md}.
  *
- * <p>{@code -Dchannels.rows=events,latency} selects rows, {@code -Dchannels.members=3} the cluster
- * sizes, and {@code -Dchannels.seconds=0.2} shortens the rounds.
+ * <p>{@code -Dchannels.rows=events,ask} selects rows, {@code -Dchannels.members=3} the cluster
+ * sizes, {@code -Dchannels.warmUp=120} sets the rounds of every warm-up, and {@code
+ * -Dchannels.seconds=0.2} shortens the rounds.
  */
 class ChannelsBenchmark {
 
-  private static final String ALL_ROWS =
-      "events,bytes,latency,ask,tenfold,evictions,loss,receivers";
+  private static final String ALL_ROWS = "events,bytes,ask,evictions,loss,receivers";
   private static final String ALL_SIZES = "3,8";
   private static final List<String> ROWS = setting("channels.rows", ALL_ROWS);
   private static final List<String> SIZES = setting("channels.members", ALL_SIZES);
   private static final String SECONDS = System.getProperty("channels.seconds", "1");
+  private static final Path TABLES_SO_FAR = Path.of("target", "channels.md");
   private static final double MIB = 1 << 20;
 
   private final StringBuilder compared =
@@ -49,106 +60,144 @@ class ChannelsBenchmark {
     if (!List.of(ALL_ROWS.split(",")).containsAll(ROWS)) {
       throw new IllegalArgumentException("channels.rows=" + ROWS + ": choose from " + ALL_ROWS);
     }
+    var parts = new ArrayList<Executable>();
     for (var members : SIZES) {
-      events(members);
-      bytes(members);
-      ask(members);
+      parts.add(part(() -> events(members), "events"));
+      parts.add(part(() -> bytes(members), "bytes"));
+      parts.add(part(() -> ask(members), "ask"));
     }
-    if (ROWS.contains("evictions")) {
-      var result = TrialProcess.launch(EvictionTrial.class);
-      row(
-          "making 10,000 evictions on one of 3 instances that have just started takes",
-          result.get("evicting"),
-          "s");
-      row(
-          "from the first of those evictions until no instance has a stale entry takes",
-          result.get("stale"),
-          "s");
-    }
-    if (ROWS.contains("loss")) {
-      loss();
-    }
-    if (ROWS.contains("receivers")) {
-      receivers();
-    }
-    var tables = String.join("\n", compared, alone, costs);
+    parts.add(part(this::evictions, "evictions"));
+    parts.add(part(this::loss, "loss"));
+    parts.add(part(this::receivers, "receivers"));
+    Files.deleteIfExists(TABLES_SO_FAR);
+    assertAll(parts); // A failed part does not stop the later ones.
     if (String.join(",", ROWS).equals(ALL_ROWS) && String.join(",", SIZES).equals(ALL_SIZES)) {
-      Benchmarks.report("channels", tables);
+      Benchmarks.report("channels", tables());
     } else {
-      System.out.println(tables);
+      System.out.println(tables());
     }
+  }
+
+  /** Returns a task that measures some rows if they are selected, and saves the tables so far. */
+  private Executable part(Executable measurement, String rows) {
+    return () -> {
+      if (ROWS.contains(rows)) {
+        measurement.execute();
+        Files.writeString(TABLES_SO_FAR, tables());
+      }
+    };
+  }
+
+  private String tables() {
+    return String.join("\n", compared, alone, costs);
   }
 
   private void events(String members) throws Exception {
-    var measures = new ArrayList<String>();
-    if (ROWS.contains("events")) {
-      measures.add("rate");
+    boolean small = members.equals("3");
+    var results =
+        Comparison.run(
+            List.of(HAZELCAST, EVENTS, NESTED_EVENTS),
+            (contender, pass) -> {
+              if (contender == NESTED_EVENTS) {
+                return trial(TopicTrial.class, contender, members);
+              }
+              return small && contender == EVENTS && pass == 0
+                  ? trial(TopicTrial.class, contender, members, "latency", "tenfold")
+                  : trial(TopicTrial.class, contender, members, "latency");
+            });
+    ratio(
+        "Spring events a second, beside Hazelcast's topic",
+        members,
+        results.cells("rate", EVENTS, HAZELCAST));
+    if (small) {
+      ratio("the same in the first ten seconds", members, results.cells("cold", EVENTS, HAZELCAST));
+      tenfold(results.firstPass(EVENTS));
     }
-    if (ROWS.contains("latency")) {
-      measures.add("latency");
-    }
-    var theirs = trial(Contender.HAZELCAST, members, measures);
-    if (ROWS.contains("tenfold") && members.equals(SIZES.get(0))) {
-      measures.add("tenfold");
-    }
-    var ours = trial(Contender.EVENTS, members, measures);
-    ratio("Spring events a second, beside Hazelcast's topic", members, "rate", ours, theirs);
-    if (measures.contains("rate")) {
-      var nested = trial(Contender.NESTED_EVENTS, members, List.of("rate"));
-      ratio(
-          "Spring events with a list in each, a second, beside Hazelcast's topic",
-          members,
-          "rate",
-          nested,
-          theirs);
-    }
-    ratio("one event alone, ms, beside Hazelcast's topic", members, "latency", ours, theirs);
-    if (measures.contains("tenfold")) {
-      row(
-          "ten times as many events among %s instances take".formatted(members),
-          ours.get("tenfoldSeconds") / ours.get("onceSeconds"),
-          "times as long");
-      row(
-          "the heap of all %s instances after the shorter run is".formatted(members),
-          ours.get("onceHeap") / MIB,
-          "MiB");
-      row("their heap after ten times as many events is", ours.get("tenfoldHeap") / MIB, "MiB");
-    }
+    ratio(
+        "Spring events with a list in each, a second, beside Hazelcast's topic",
+        members,
+        results.cells("rate", NESTED_EVENTS, HAZELCAST));
+    ratio(
+        "one event alone, ms, beside Hazelcast's topic",
+        members,
+        results.cells("latency", EVENTS, HAZELCAST));
+  }
+
+  private void tenfold(Map<String, Double> result) {
+    row(
+        "ten times as many events among 3 instances take",
+        result.get("tenfoldSeconds") / result.get("onceSeconds"),
+        "times as long");
+    row(
+        "the heap of all 3 instances after the shorter run is",
+        result.get("onceHeap") / MIB,
+        "MiB");
+    row("their heap after ten times as many events is", result.get("tenfoldHeap") / MIB, "MiB");
   }
 
   private void bytes(String members) throws Exception {
-    if (ROWS.contains("bytes")) {
-      var theirs = trial(Contender.JGROUPS, members, List.of("rate", "paced"));
-      var ours = trial(Contender.CHANNEL, members, List.of("rate", "paced"));
-      ratio("messages a second on a channel, beside JGroups", members, "rate", ours, theirs);
-      ratio(
-          "the same if the publisher stays within 2,000 messages", members, "paced", ours, theirs);
-    }
+    var results =
+        Comparison.run(
+            List.of(JGROUPS, CHANNEL),
+            (contender, pass) -> trial(TopicTrial.class, contender, members, "paced"));
+    ratio(
+        "messages a second on a channel, beside JGroups",
+        members,
+        results.cells("rate", CHANNEL, JGROUPS));
+    ratio(
+        "the same if the publisher stays within 2,000 messages",
+        members,
+        results.cells("paced", CHANNEL, JGROUPS));
   }
 
   private void ask(String members) throws Exception {
-    if (ROWS.contains("ask")) {
-      var theirs = TrialProcess.launch(RequestTrial.class, "jgroups", members, SECONDS);
-      var ours = TrialProcess.launch(RequestTrial.class, "requests", members, SECONDS);
-      ratio("asking all, ms, beside JGroups' RpcDispatcher", members, "ask", ours, theirs);
-    }
+    var results =
+        Comparison.run(
+            List.of(JGROUPS, CHANNEL),
+            (contender, pass) -> trial(RequestTrial.class, contender, members));
+    ratio(
+        "asking all, ms, beside JGroups' RpcDispatcher",
+        members,
+        results.cells("ask", CHANNEL, JGROUPS));
   }
 
   private static Map<String, Double> trial(
-      Contender contender, String members, List<String> measures) throws Exception {
-    if (measures.isEmpty()) {
-      return Map.of();
-    }
-    var args = Stream.concat(Stream.of(contender.name(), members, SECONDS), measures.stream());
-    return TrialProcess.launch(TopicTrial.class, args.toArray(String[]::new));
+      Class<?> main, Contender contender, String members, String... measures) throws Exception {
+    int warmUp = Integer.getInteger("channels.warmUp", warmUpRounds(contender, members));
+    var common = Stream.of(contender.name(), members, SECONDS, String.valueOf(warmUp));
+    return TrialProcess.launch(
+        main, Stream.concat(common, Stream.of(measures)).toArray(String[]::new));
+  }
+
+  /**
+   * Contenders that are compared get the same warm-up. Spring events need the longest, and more in
+   * a larger cluster, because the JIT compilers share the cores with all members.
+   */
+  private static int warmUpRounds(Contender contender, String members) {
+    return switch (contender) {
+      case EVENTS, NESTED_EVENTS, HAZELCAST -> Integer.parseInt(members) <= 3 ? 60 : 90;
+      case CHANNEL, JGROUPS -> 30;
+    };
+  }
+
+  private void evictions() throws Exception {
+    var result = TrialProcess.launch(EvictionTrial.class);
+    row(
+        "making 10,000 evictions on one of 3 instances that have just started takes",
+        result.get("evicting"),
+        "s");
+    row(
+        "from the first of those evictions until no instance has a stale entry takes",
+        result.get("stale"),
+        "s");
   }
 
   private void loss() {
     var topic = new SimulatedTopic(100, 0.3);
-    var single = IntStream.range(0, 21).mapToDouble(i -> topic.publish(1).seconds()).toArray();
+    var single = IntStream.range(0, 21).mapToDouble(i -> topic.publish(1).seconds());
     row(
         "one message reaches 100 simulated members at 30 % packet loss in a median of",
-        TopicTrial.median(single), "s");
+        new Samples(single).median(), "s");
     row("10,000 messages reach those members in", topic.publish(10_000).seconds(), "s");
   }
 
@@ -171,18 +220,8 @@ class ChannelsBenchmark {
         each -> each.backlog() / 1e3);
   }
 
-  private void ratio(
-      String title,
-      String members,
-      String measure,
-      Map<String, Double> ours,
-      Map<String, Double> theirs) {
-    if (theirs.containsKey(measure)) {
-      double a = ours.get(measure);
-      double b = theirs.get(measure);
-      compared.append(
-          "| %s | %s | %s | %s | %s |\n".formatted(title, members, text(a), text(b), text(a / b)));
-    }
+  private void ratio(String title, String members, String cells) {
+    compared.append("| %s | %s | %s |\n".formatted(title, members, cells));
   }
 
   private void row(String title, double value, String unit) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.DoubleStream;
 import org.jgroups.JChannel;
 import org.jgroups.blocks.MethodCall;
 import org.jgroups.blocks.RequestOptions;
@@ -21,16 +22,23 @@ import org.jgroups.blocks.RpcDispatcher;
 
 /**
  * A process in which one member asks all, itself included, and each returns the request's 100
- * bytes. The arguments are "requests" or "jgroups", the number of members, and the seconds of a
- * round.
+ * bytes. The arguments are CHANNEL for this library or JGROUPS, the number of members, the seconds
+ * of a round, and the rounds of the warm-up.
  */
 final class RequestTrial {
 
-  private static final int WARM_UP_ROUNDS = 10;
   private static final int ROUNDS = 3;
   private static final byte[] REQUEST = new byte[100];
 
-  private RequestTrial() {}
+  private final Callable<Collection<byte[]>> askAll;
+  private final int members;
+  private final long roundNanos;
+
+  private RequestTrial(Callable<Collection<byte[]>> askAll, int members, long roundNanos) {
+    this.askAll = askAll;
+    this.members = members;
+    this.roundNanos = roundNanos;
+  }
 
   /** What JGroups calls by reflection. */
   public static final class Echo {
@@ -44,24 +52,37 @@ final class RequestTrial {
         () -> {
           int members = Integer.parseInt(args[1]);
           long roundNanos = (long) (Double.parseDouble(args[2]) * 1e9);
-          var askAll = args[0].equals("jgroups") ? jgroups(members) : requests(members);
-          medianMillis(askAll, members, WARM_UP_ROUNDS * roundNanos);
-          TrialProcess.result("ask", medianMillis(askAll, members, ROUNDS * roundNanos));
+          var contender = Contender.valueOf(args[0]);
+          var askAll = contender == Contender.JGROUPS ? jgroups(members) : requests(members);
+          var trial = new RequestTrial(askAll, members, roundNanos);
+          trial.ask("warm-up", Integer.parseInt(args[3]));
+          TrialProcess.result("ask", new Samples(trial.ask("measured", ROUNDS)).median());
         });
   }
 
-  private static double medianMillis(Callable<Collection<byte[]>> askAll, int members, long nanos)
-      throws Exception {
-    var millis = new ArrayList<Double>();
-    for (long begin = System.nanoTime(); System.nanoTime() - begin < nanos; ) {
+  /** Makes one request after another, and returns the milliseconds that each took. */
+  private DoubleStream ask(String phase, int rounds) throws Exception {
+    var millis = DoubleStream.builder();
+    for (int round = 1; round <= rounds; round++) {
       long start = System.nanoTime();
-      var values = askAll.call();
-      millis.add((System.nanoTime() - start) / 1e6);
-      if (values.size() != members) {
-        throw new IllegalStateException(values.size() + " of " + members + " have answered");
+      int requests = 0;
+      while (System.nanoTime() - start < roundNanos) {
+        millis.add(askOnce() / 1e6);
+        requests++;
       }
+      TrialProcess.logRound(phase, round, requests * 1e9 / (System.nanoTime() - start));
     }
-    return TopicTrial.median(millis.stream().mapToDouble(Double::doubleValue).toArray());
+    return millis.build();
+  }
+
+  private long askOnce() throws Exception {
+    long start = System.nanoTime();
+    var values = askAll.call();
+    long nanos = System.nanoTime() - start;
+    if (values.size() != members) {
+      throw new IllegalStateException(values.size() + " of " + members + " have answered");
+    }
+    return nanos;
   }
 
   private static Callable<Collection<byte[]>> requests(int members) {

@@ -2,6 +2,7 @@ package io.memberlist.research.topics;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.cluster.ClusterEvent;
+import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,27 +16,46 @@ import org.springframework.context.event.EventListener;
 final class SpringCluster {
 
   /** The number and this text have the size of the others' messages. */
-  private static final String TEXT = "x".repeat(Topic.MESSAGE_BYTES - Long.BYTES);
+  static final String TEXT = "x".repeat(Topic.MESSAGE_BYTES - Long.BYTES);
 
   @ClusterEvent("price-changed")
   public record PriceChanged(long number, String text) {}
 
-  /** The list makes this one take the long way, through Jackson. */
+  /** Has the same text in a list of one element. */
   @ClusterEvent("prices-changed")
   public record PricesChanged(long number, List<String> texts) {}
 
   @EnableAutoConfiguration
   static class Listening {
+    private volatile Subscribers subscribers;
     private volatile LongConsumer subscriber;
+    private volatile boolean remote;
+
+    void subscribe(Subscribers subscribers, boolean remote) {
+      this.subscribers = subscribers;
+      this.remote = remote;
+      subscriber = subscribers.add();
+    }
 
     @EventListener
     void changed(PriceChanged event) {
-      subscriber.accept(event.number());
+      receive(event.number(), event.text());
     }
 
     @EventListener
     void changed(PricesChanged event) {
-      subscriber.accept(event.number());
+      receive(event.number(), event.texts().size() == 1 ? event.texts().get(0) : "");
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Only identity tells a copy from the publisher's text.
+    private void receive(long number, String text) {
+      if (!TEXT.equals(text)) {
+        subscribers.fail("event " + number + " has lost its text");
+      } else if (remote && text == TEXT) {
+        subscribers.fail("event " + number + " was not serialized on its way to another instance");
+      } else {
+        subscriber.accept(number);
+      }
     }
   }
 
@@ -43,7 +63,14 @@ final class SpringCluster {
 
   static Topic events(int members, Subscribers subscribers, boolean nested) {
     var instances = start(Listening.class, members);
-    instances.forEach(each -> each.getBean(Listening.class).subscriber = subscribers.add());
+    for (int i = 0; i < members; i++) {
+      instances.get(i).getBean(Listening.class).subscribe(subscribers, i > 0);
+    }
+    var codecs = instances.get(0).getBeanProvider(ClusterEventCodec.class);
+    var codec = codecs.orderedStream().findFirst().orElseThrow().name();
+    if (!codec.equals("json")) {
+      throw new IllegalStateException("the events would be written as " + codec + ", not as JSON");
+    }
     var publisher = instances.get(0).getBean(ClusterEventPublisher.class);
     return number ->
         publisher.publish(

@@ -24,7 +24,7 @@ final class Subscribers {
     @Override
     public void accept(long number) {
       if (number != received) {
-        fault = "message " + number + " came in the place of " + received;
+        fail("message " + number + " came in the place of " + received);
       }
       if (timed) {
         receivedAt = System.nanoTime();
@@ -46,6 +46,18 @@ final class Subscribers {
 
   long lastArrival() {
     return all.stream().mapToLong(each -> each.receivedAt).max().orElseThrow();
+  }
+
+  /** Returns how many messages the slowest listener has got. */
+  long receivedByAll() {
+    return all.stream().mapToLong(each -> each.received).min().orElseThrow();
+  }
+
+  /** Fails the trial from a listener, whose exceptions would not reach the publisher. */
+  void fail(String reason) {
+    if (fault == null) {
+      fault = reason;
+    }
   }
 
   /** Waits until every listener has got that many messages. */

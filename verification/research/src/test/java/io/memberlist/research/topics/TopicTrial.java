@@ -6,7 +6,8 @@ import java.util.List;
 
 /**
  * A process that measures one contender. The arguments are the contender, the number of members,
- * the seconds of a round, and any of "rate", "paced", "latency" and "tenfold".
+ * the seconds of a round, the rounds of the warm-up, and what to measure besides the cold and the
+ * warm rate: any of "paced", "latency" and "tenfold".
  */
 final class TopicTrial {
 
@@ -18,25 +19,33 @@ final class TopicTrial {
 
   private static final int STRIDE = 500;
 
-  /** The compiler shares the cores with all members, so it needs longer the more there are. */
-  private static final int WARM_UP_ROUNDS_A_MEMBER = 4;
+  /** The first rounds of the warm-up give the cold rate. */
+  private static final int COLD_ROUNDS = 10;
 
-  private static final int ROUNDS = 5;
+  /** After a change of the load, the queues get this long to settle. */
+  private static final int SETTLING_ROUNDS = 2;
+
+  private static final int ROUNDS = 10;
+  private static final int PACED_ROUNDS = 5;
   private static final int SINGLE_MESSAGES_A_SECOND = 50;
 
   /** The JVM compiles a method fully after 15,000 calls. */
   private static final int SINGLE_WARM_UPS_A_ROUND = 20_000;
 
+  private record Progress(long received, long nanos) {
+    double rateSince(Progress earlier) {
+      return (received - earlier.received) * 1e9 / (nanos - earlier.nanos);
+    }
+  }
+
   private final Subscribers subscribers = new Subscribers();
   private final Topic topic;
-  private final int members;
   private final long roundNanos;
   private int window = WINDOW;
   private long published;
 
   private TopicTrial(Contender contender, int members, double seconds) throws Exception {
     topic = contender.start(members, subscribers);
-    this.members = members;
     roundNanos = (long) (seconds * 1e9);
   }
 
@@ -47,42 +56,54 @@ final class TopicTrial {
                     Contender.valueOf(args[0]),
                     Integer.parseInt(args[1]),
                     Double.parseDouble(args[2]))
-                .measure(List.of(args)));
+                .measure(Integer.parseInt(args[3]), List.of(args)));
   }
 
-  private void measure(List<String> rows) throws Exception {
-    double rate = medianRate(WARM_UP_ROUNDS_A_MEMBER * members);
-    if (rows.contains("rate")) {
-      rate = medianRate(ROUNDS);
-      TrialProcess.result("rate", rate);
+  private void measure(int warmUpRounds, List<String> measures) throws Exception {
+    TrialProcess.result("cold", flood("cold", COLD_ROUNDS));
+    flood("warm-up", warmUpRounds - COLD_ROUNDS);
+    double rate = flood("measured", ROUNDS);
+    TrialProcess.result("rate", rate);
+    if (measures.contains("paced")) {
+      window = PACED_WINDOW;
+      flood("settling", SETTLING_ROUNDS);
+      TrialProcess.result("paced", flood("paced", PACED_ROUNDS));
     }
-    if (rows.contains("tenfold")) {
+    subscribers.awaitReceived(published);
+    if (measures.contains("latency")) {
+      TrialProcess.result("latency", medianLatency());
+    }
+    // This comes last because only one JVM runs it, and it must not affect a compared figure.
+    if (measures.contains("tenfold")) {
+      flood("settling", SETTLING_ROUNDS);
+      subscribers.awaitReceived(published);
       long count = (long) (rate * roundNanos / 1e9);
       System.gc(); // A full collection shrinks the heap, so both runs have to follow one.
       publishFixedCount("once", count);
       publishFixedCount("tenfold", 10 * count);
     }
-    if (rows.contains("paced")) {
-      window = PACED_WINDOW;
-      TrialProcess.result("paced", medianRate(ROUNDS));
-    }
-    if (rows.contains("latency")) {
-      TrialProcess.result("latency", medianLatency());
-    }
   }
 
-  private double medianRate(int rounds) throws Exception {
-    var rates = new double[rounds];
-    for (int i = 0; i < rounds; i++) {
-      long before = published;
-      long start = System.nanoTime();
-      while (System.nanoTime() - start < roundNanos) {
+  /**
+   * Publishes without a break, and returns the messages a second that reached all listeners.
+   * Waiting for the rest after each round would give a contender with a backlog a longer warm-up.
+   */
+  private double flood(String phase, int rounds) throws Exception {
+    var start = progress();
+    var last = start;
+    for (int round = 1; round <= rounds; round++) {
+      while (System.nanoTime() - start.nanos() < round * roundNanos) {
         publishStride();
       }
-      subscribers.awaitReceived(published);
-      rates[i] = (published - before) * 1e9 / (System.nanoTime() - start);
+      var now = progress();
+      TrialProcess.logRound(phase, round, now.rateSince(last));
+      last = now;
     }
-    return median(rates);
+    return last.rateSince(start);
+  }
+
+  private Progress progress() {
+    return new Progress(subscribers.receivedByAll(), System.nanoTime());
   }
 
   private void publishStride() throws Exception {
@@ -115,7 +136,8 @@ final class TopicTrial {
       Thread.sleep(1000 / SINGLE_MESSAGES_A_SECOND);
       millis[i] = publishOne() / 1e6;
     }
-    return median(millis);
+    subscribers.timeArrivals(false);
+    return new Samples(Arrays.stream(millis)).median();
   }
 
   private long publishOne() throws Exception {
@@ -123,10 +145,5 @@ final class TopicTrial {
     topic.publish(published++);
     subscribers.awaitReceived(published);
     return subscribers.lastArrival() - start;
-  }
-
-  static double median(double[] values) {
-    Arrays.sort(values);
-    return values[values.length / 2];
   }
 }

@@ -3,8 +3,10 @@ package io.memberlist.research.topics;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,6 +52,8 @@ final class TrialProcess {
     }
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     command.addAll(List.of(args));
+    var trial = main.getSimpleName() + List.of(args);
+    log(trial + " starts");
     var process = new ProcessBuilder(command).redirectError(Redirect.appendTo(LOG)).start();
     var results = new HashMap<String, Double>();
     process
@@ -59,10 +63,15 @@ final class TrialProcess {
         .map(line -> line.split(" "))
         .forEach(words -> results.put(words[1], Double.valueOf(words[2])));
     if (process.waitFor() != 0) {
-      throw new IOException(main.getSimpleName() + List.of(args) + " has failed; see " + LOG);
+      throw new IOException(trial + " has failed; see " + LOG);
     }
-    System.out.println(main.getSimpleName() + List.of(args) + ": " + results);
+    log(trial + ": " + results);
     return results;
+  }
+
+  private static void log(String line) throws IOException {
+    System.out.println(line);
+    Files.write(LOG.toPath(), List.of(line), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 
   /** Runs a trial in this process, and ends the process with the threads of its members. */
@@ -74,6 +83,21 @@ final class TrialProcess {
       System.exit(1);
     }
     System.exit(0);
+  }
+
+  /** Logs a round's rate and the JIT compilers' time so far. Both level off in a warm JVM. */
+  static void logRound(String phase, int round, double rate) {
+    long compiling = ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
+    System.err.println(
+        "  "
+            + phase
+            + " "
+            + round
+            + ": "
+            + Math.round(rate)
+            + " a second, JIT "
+            + compiling
+            + " ms");
   }
 
   static void result(String name, double value) {

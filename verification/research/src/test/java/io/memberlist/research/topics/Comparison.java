@@ -1,0 +1,49 @@
+package io.memberlist.research.topics;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** The results of contenders that take turns, so that a drift of the machine affects them all. */
+final class Comparison {
+
+  private static final int PASSES = 3;
+
+  /** Measures a contender in a fresh JVM, and returns the results by name. */
+  interface Trial {
+    Map<String, Double> run(Contender contender, int pass) throws Exception;
+  }
+
+  private final Map<Contender, List<Map<String, Double>>> results = new EnumMap<>(Contender.class);
+
+  private Comparison() {}
+
+  /** Runs each contender once in each pass. Each pass begins with the next contender. */
+  static Comparison run(List<Contender> contenders, Trial trial) throws Exception {
+    var comparison = new Comparison();
+    for (int pass = 0; pass < PASSES; pass++) {
+      for (int turn = 0; turn < contenders.size(); turn++) {
+        var contender = contenders.get((pass + turn) % contenders.size());
+        var result = trial.run(contender, pass);
+        comparison.results.computeIfAbsent(contender, each -> new ArrayList<>()).add(result);
+      }
+    }
+    return comparison;
+  }
+
+  Map<String, Double> firstPass(Contender contender) {
+    return results.get(contender).get(0);
+  }
+
+  /** Returns three cells of a Markdown table: our figure, theirs, and the ratio. */
+  String cells(String measure, Contender ours, Contender theirs) {
+    var our = samples(ours, measure);
+    var their = samples(theirs, measure);
+    return String.join(" | ", our.summary(), their.summary(), our.ratioTo(their));
+  }
+
+  private Samples samples(Contender contender, String measure) {
+    return new Samples(results.get(contender).stream().mapToDouble(each -> each.get(measure)));
+  }
+}
