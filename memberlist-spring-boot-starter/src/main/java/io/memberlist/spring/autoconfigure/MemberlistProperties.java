@@ -20,7 +20,10 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   /** Whether to create a node. */
   private boolean enabled = true;
 
-  /** Whether the node starts with the application. */
+  /**
+   * Whether the node starts with the application. Otherwise, call MemberlistLifecycle.start(),
+   * which also joins the seeds.
+   */
   private boolean autoStartup = true;
 
   /**

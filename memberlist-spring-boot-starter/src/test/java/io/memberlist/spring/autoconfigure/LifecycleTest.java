@@ -384,6 +384,25 @@ class LifecycleTest {
   }
 
   @Test
+  void withoutAutoStartupTheLifecycleJoinsTheSeedsWithoutWaitingForARejoin() {
+    var b = other("b");
+    runner()
+        .withPropertyValues(
+            "memberlist.name=a",
+            "memberlist.auto-startup=false",
+            "memberlist.rejoin.enabled=false",
+            "memberlist.join.seeds=" + address(b))
+        .run(
+            context -> {
+              context.getBean(MemberlistLifecycle.class).start();
+
+              await()
+                  .untilAsserted(
+                      () -> assertThat(context.getBean(Memberlist.class).node("b")).isPresent());
+            });
+  }
+
+  @Test
   void aNodeThatWasStartedByHandLeavesAsWell() {
     var b = other("b");
     runner()
