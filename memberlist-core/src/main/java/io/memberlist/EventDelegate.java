@@ -7,9 +7,10 @@ import java.util.List;
  * Config.Builder#events}. Every method does nothing by default.
  *
  * <p>Except for {@link #notifyFailure}, the methods are called on one thread of the node, one at a
- * time and in the order of the changes. They may block, and may call any method of the node. A slow
- * call delays later events, but not failure detection. An exception is logged, and later events are
- * still delivered.
+ * time and in the order of the changes. They may block, and may call any method of the node,
+ * although {@link Memberlist#ping} times out in the first {@link #notifyJoin}, when the node does
+ * not receive yet. A slow call delays later events, but not failure detection. An exception is
+ * logged, and later events are still delivered.
  *
  * <p>Each {@link Node} is a snapshot from right after the change, so {@link Memberlist#members()}
  * may already show a later state. If more than 8,192 events are waiting, further changes of the
@@ -54,7 +55,8 @@ public interface EventDelegate {
    *
    * @param node the suspected member
    * @param accusers the name of the node whose accusation began the suspicion here, which may be
-   *     the local node. Later accusers cause no call; {@link Memberlist#details} lists them
+   *     the local node. Later accusers cause no call; {@link Memberlist#details} lists those that
+   *     shorten the suspicion: by default at most two, and none among three members
    */
   default void notifySuspect(Node node, List<String> accusers) {}
 
@@ -76,8 +78,8 @@ public interface EventDelegate {
   default void notifyReap(Node node) {}
 
   /**
-   * Called when an automatic attempt to reconnect ({@link Config#rejoin()}) reaches another node.
-   * It is not called for {@link Memberlist#join}.
+   * Called when an automatic attempt to reconnect ({@link Config#rejoin()}) reaches another node
+   * whose members differ from this node's. It is not called for {@link Memberlist#join}.
    *
    * @param result how many addresses responded, and why the others failed
    */

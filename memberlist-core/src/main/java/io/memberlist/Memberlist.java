@@ -28,10 +28,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Blocking methods</b> say what they wait for. If the calling thread is interrupted, such a
  * method restores the interrupt flag and throws {@link OperationInterruptedException}; the
- * operation may still take effect. {@link #shutdown()} is the exception: it stops the node even on
- * an interrupted thread.
+ * operation may still take effect. There are two exceptions: {@link #shutdown()} stops the node
+ * even on an interrupted thread, and {@link #leave} returns normally if it no longer has to wait
+ * for gossip.
  *
- * <p><b>Callbacks</b> of an {@link EventDelegate} may call any method. {@link AliveDelegate},
+ * <p><b>Callbacks</b> of an {@link EventDelegate} may call any method, although {@link #ping} times
+ * out in the first {@code notifyJoin}, when the node does not receive yet. {@link AliveDelegate},
  * {@link Delegate#getBroadcasts} and {@link PingDelegate#ackPayload} run on the thread that drives
  * the membership protocol, and so cannot wait for it. From there, {@code join}, {@code leave},
  * {@code updateNode}, {@code ping}, {@code sync}, {@code forget} and {@code shutdown} throw {@code
@@ -125,9 +127,9 @@ public interface Memberlist extends AutoCloseable {
    * if another node has its name ({@link JoinResult#nameTaken()}).
    *
    * <p>Blocks until every address has responded or failed, or the deadline has passed. Once another
-   * node has accepted this one, the call waits only about one more second for the remaining
-   * addresses. The result lists them as timed out, though they may still respond later. A seed that
-   * is malformed or cannot be resolved counts as one that failed.
+   * node has accepted this one, the call waits for the remaining addresses only for a second plus
+   * the time that the latest answer took. The result lists them as timed out, though they may still
+   * respond later. A seed that is malformed or cannot be resolved counts as one that failed.
    *
    * @param seeds the nodes to contact, each as {@code [name/]host[:port]}, such as {@code
    *     10.0.0.7:7946}. If there are none, the call does nothing and the result's counts are 0
@@ -357,8 +359,9 @@ public interface Memberlist extends AutoCloseable {
 
   /**
    * Changes whether the running node requires encryption, so that a cluster can turn encryption on
-   * or off without downtime. The change lasts until the node stops; a restart uses the configured
-   * values again. This method does not block.
+   * or off without downtime. The change lasts until the node stops, so change the configuration
+   * too: a restart uses the configured values again, and the Spring Boot starter restarts a failed
+   * node by itself. This method does not block.
    *
    * @param incoming the new {@link Config#gossipVerifyIncoming()}: whether a node that has a key
    *     refuses unencrypted traffic

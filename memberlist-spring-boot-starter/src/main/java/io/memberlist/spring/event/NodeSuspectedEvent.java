@@ -29,7 +29,8 @@ public class NodeSuspectedEvent extends NodeEvent {
   /**
    * Returns the name of the node whose accusation began the suspicion here, which may be the local
    * node. The list is immutable. Later accusers cause no event; {@link
-   * io.memberlist.Memberlist#details} lists them.
+   * io.memberlist.Memberlist#details} lists those that shorten the suspicion: by default at most
+   * two, and none among three members.
    */
   @JsonProperty
   public List<String> getAccusers() {
