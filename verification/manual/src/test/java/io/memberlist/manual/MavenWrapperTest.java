@@ -111,6 +111,65 @@ class MavenWrapperTest {
     assertThat(output(wrapper)).contains("Maven has started");
   }
 
+  /** The installed Maven runs in another folder. A bar separates the wrapper's arguments. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"-s|%s", "--settings|%s", "--settings=%s", "-gs|%s", "--global-settings=%s"})
+  void mavenIsFetchedWithTheUsersSettings(String arguments, @TempDir Path folder)
+      throws IOException {
+    var settings = Files.writeString(folder.resolve("our settings.xml"), "the mirror");
+    for (var path : List.of(settings, settings.getFileName())) {
+      var wrapper = firstRun(folder);
+      program(
+          folder.resolve("mvn"),
+          """
+          for argument; do cat -- "${argument#--*settings=}"; done >"$MAVEN_USER_HOME/read"
+          """);
+      wrapper.command().addAll(List.of(arguments.formatted(path).split("\\|")));
+
+      output(wrapper);
+
+      assertThat(folder.resolve("read")).as(path.toString()).hasContent("the mirror");
+    }
+  }
+
+  /** A firewall may drop packets. Only connecting has a limit, because a mirror may be slow. */
+  @ParameterizedTest
+  @CsvSource({"curl, --connect-timeout.*--retry", "wget, --connect-timeout.*--tries"})
+  void aDownloadThatCannotConnectEndsWithAdvice(String tool, String limits, @TempDir Path folder)
+      throws IOException {
+    var wrapper = firstRun(folder);
+    program(
+        folder.resolve(tool),
+        "[ \"$1\" = --help ] && echo --connect-timeout || echo \"$*\"; exit 1");
+
+    assertThat(output(wrapper))
+        .containsPattern(limits)
+        .containsSubsequence("fetching Maven", "--connect-timeout", "set MVNW_REPOURL")
+        .doesNotContain(" -T", "--max-time", "--timeout");
+  }
+
+  @Test
+  void theWgetOfBusyBoxAsksTheMirrorToo(@TempDir Path folder) throws IOException {
+    var wrapper = firstRun(folder);
+    program(folder.resolve("wget"), "case \" $*\" in *' --'*) exit 1 ;; esac; echo \"$*\"");
+    wrapper.environment().put("MVNW_REPOURL", "the-mirror/");
+
+    assertThat(output(wrapper)).contains("the-mirror/org/apache/maven/");
+  }
+
+  /** Returns a wrapper that has no Maven yet, and can download only with programs in the folder. */
+  private static ProcessBuilder firstRun(Path folder) throws IOException {
+    for (var tool : List.of("cat", "mkdir", "mktemp", "rm", "sed")) {
+      program(folder.resolve(tool), "PATH=$USUAL_PATH; exec " + tool + " \"$@\"");
+    }
+    var wrapper = wrapper(ROOT.resolve("mvnw")).directory(folder.toFile());
+    wrapper.environment().put("USUAL_PATH", System.getenv("PATH"));
+    wrapper.environment().put("PATH", folder.toString());
+    wrapper.environment().put("MAVEN_USER_HOME", folder.toString());
+    return wrapper;
+  }
+
   private static String sha512(byte[] bytes) throws NoSuchAlgorithmException {
     return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-512").digest(bytes));
   }
