@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 final class UserBuilds {
 
   private static final Path SOURCE = Path.of("src/test/resources/builds/Shop.java.txt");
-  private static final String VERSION = "1.0.0-SNAPSHOT";
+  private static final String GROUP = System.getProperty("project.groupId");
+  private static final String VERSION = System.getProperty("project.version");
   private static final List<String> MODULES =
       List.of(
           "core",
@@ -100,13 +101,24 @@ final class UserBuilds {
 
   private void install(String name, Path file, String type) throws IOException {
     var target =
-        Files.createDirectories(repository.resolve("io/memberlist/" + name + "/" + VERSION));
+        Files.createDirectories(
+            repository.resolve(GROUP.replace('.', '/') + "/" + name + "/" + VERSION));
     Files.copy(file, target.resolve(name + "-" + VERSION + "." + type));
+  }
+
+  /**
+   * Returns the README's dependencies with the version of this checkout. After a release, the
+   * README shows the published version.
+   */
+  static String mavenDependencies() throws IOException {
+    return Readme.read()
+        .snippet("xml", "<groupId>" + GROUP + "</groupId>")
+        .replaceAll("<version>[^<]+", "<version>" + VERSION);
   }
 
   /** Builds the projects {@code maven-VERSION}. */
   void maven(String... bootVersions) throws IOException {
-    var dependencies = Readme.read().snippet("xml", "memberlist-spring-boot-starter");
+    var dependencies = mavenDependencies();
     var modules = new StringBuilder();
     for (var boot : bootVersions) {
       var name = "maven-" + boot;
@@ -133,11 +145,13 @@ final class UserBuilds {
   void gradle(String... bootVersions) throws IOException {
     var settings = new StringBuilder();
     for (var boot : bootVersions) {
-      var lines = Readme.read("docs/builds.md").snippet("groovy", "memberlist-spring-boot-starter");
+      var lines =
+          Readme.read("docs/builds.md")
+              .snippet("groovy", GROUP + ":memberlist-spring-boot-starter")
+              .replaceAll("(:memberlist-[\\w-]+:)[\\w.-]+", "$1" + VERSION);
       write("gradle-" + boot + "/build.gradle", GRADLE_PROJECT.formatted(lines, boot));
       addSource("gradle-" + boot);
-      var without =
-          lines.lines().filter(line -> !line.contains("io.memberlist")).collect(joining("\n"));
+      var without = lines.lines().filter(line -> !line.contains(GROUP)).collect(joining("\n"));
       write("without-" + boot + "/build.gradle", GRADLE_PROJECT.formatted(without, boot));
       settings.append("include 'gradle-%1$s', 'without-%1$s'\n".formatted(boot));
     }
