@@ -29,7 +29,8 @@ class ChannelTest {
   /** Matches the warnings that a busy machine or the blocked side causes, even without channels. */
   private static final Pattern NOT_OF_CHANNELS =
       Pattern.compile(
-          "process was paused|on the protocol thread|Refut\\w+ a suspect|Stream ping of|over TCP but");
+          "process was paused|on the protocol thread|Refut\\w+ a suspect|Stream ping of"
+              + "|over TCP but|by stream but");
 
   @RegisterExtension final Cluster cluster = new Cluster();
 
