@@ -3,6 +3,7 @@ package io.memberlist.interop;
 import static io.memberlist.interop.Wire.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.interop.ClusterNode.Side;
 import io.memberlist.interop.ClusterNode.What;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -42,10 +43,14 @@ class AddressFormTest {
   @ArgumentsSource(Pairs.class)
   void aNodeIsReplacedByAnotherKindUnderTheSameNameAndAddress(Kind before, Kind after) {
     for (boolean mapped : new boolean[] {false, true}) {
-      var b = cluster.start(Kind.GO_0_5_4, plain("b"));
+      var b = cluster.start(Kind.GO_0_5_4, plain("b").faults());
       var a = cluster.start(before, plain("a").set(Setting.MAPPED_ADDRESS, mapped));
       a.join(b);
       Cluster.awaitComplete(a, b);
+      // A Go node that hears of its own name during startup can lose its metadata, so b is silent
+      // until the successor has started.
+      b.drop(Side.UDP_OUT, "*");
+      b.drop(Side.TCP_OUT, "*");
       a.kill();
 
       var successor =
@@ -55,6 +60,7 @@ class AddressFormTest {
                   .bind(a.host(), a.port())
                   .set(Setting.MAPPED_ADDRESS, mapped)
                   .meta("successor"));
+      b.restore();
       successor.join(b);
 
       Await.until("the successor", () -> b.metaOf("a").equals(Blob.of("successor")));
