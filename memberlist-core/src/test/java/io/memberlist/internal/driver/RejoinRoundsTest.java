@@ -97,12 +97,13 @@ class RejoinRoundsTest {
                           return source.get();
                         })
                     .rejoin(c.build().rejoin().withEnabled(true).withInterval(INTERVAL)));
-    a.join(List.of(Nodes.seed(b)));
-    Nodes.members(b, 2);
+    // If a joined b, one of its rounds could overtake that join, and would rightly report news.
+    b.join(List.of(Nodes.seed(a)));
+    Nodes.members(a, 2);
 
     source.set(List.of("b/127.0.0.1:9999"));
     int before = rounds.get();
-    Nodes.eventually(() -> rounds.get() > before + 3);
+    Nodes.eventually(() -> rounds.get() > before + 4);
 
     assertThat(b.statistics().get(Metric.TCP_ACCEPT)).isGreaterThan(2);
     assertThat(rejoined).isNotDone();
