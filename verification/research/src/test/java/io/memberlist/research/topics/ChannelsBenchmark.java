@@ -170,13 +170,13 @@ class ChannelsBenchmark {
   }
 
   /**
-   * Contenders that are compared get the same warm-up. Spring events need the longest, and more in
-   * a larger cluster, because the JIT compilers share the cores with all members.
+   * Contenders that are compared get the same warm-up. Spring events need the longest, and all need
+   * more in a larger cluster, because the JIT compilers share the cores with all members.
    */
   private static int warmUpRounds(Contender contender, String members) {
     return switch (contender) {
       case EVENTS, NESTED_EVENTS, HAZELCAST -> Integer.parseInt(members) <= 3 ? 60 : 90;
-      case CHANNEL, JGROUPS -> 30;
+      case CHANNEL, JGROUPS -> Integer.parseInt(members) <= 3 ? 30 : 60;
     };
   }
 
