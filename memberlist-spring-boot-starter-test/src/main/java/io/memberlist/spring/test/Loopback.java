@@ -65,7 +65,10 @@ final class Loopback {
   private static final List<String> TEST_FOLDERS =
       List.of("/test-classes/", "/resources/test/", "/out/test/", "/bin/test/", "/src/test/");
 
-  /** Matches the resources of Gradle's further source sets, such as {@code integrationTest}. */
+  /**
+   * Matches the resources of Gradle's further source sets, such as {@code integrationTest}. They
+   * only silence a warning: among {@link #TEST_FOLDERS}, they would change which seeds a test uses.
+   */
   private static final Pattern GRADLE_TEST_SUITE = Pattern.compile("/build/resources/(?!main/)");
 
   private Loopback() {}
