@@ -175,7 +175,7 @@ class ChannelsBenchmark {
    */
   private static int warmUpRounds(Contender contender, String members) {
     return switch (contender) {
-      case EVENTS, NESTED_EVENTS, HAZELCAST -> Integer.parseInt(members) <= 3 ? 60 : 90;
+      case EVENTS, NESTED_EVENTS, HAZELCAST -> Integer.parseInt(members) <= 3 ? 60 : 120;
       case CHANNEL, JGROUPS -> Integer.parseInt(members) <= 3 ? 30 : 60;
     };
   }
