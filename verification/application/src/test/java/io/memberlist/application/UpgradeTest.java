@@ -10,7 +10,7 @@ class UpgradeTest {
 
   @Test
   void aRolloutWithSurgeFromTheLastReleaseLosesNothing() throws Exception {
-    assertNothingIsLost("df229998");
+    assertNothingIsLost("2a2883f1");
   }
 
   /** That release needs a list of caches, and does not keep Hibernate's cache fresh. */
