@@ -3,6 +3,7 @@ s/boot\.health\.contributor\./boot.actuate.health./
 s/boot\.health\.actuate\.endpoint\./boot.actuate.health./
 s/boot\.cache\.metrics\./boot.actuate.metrics.cache./
 s/boot\.jackson\.autoconfigure\./boot.autoconfigure.jackson./
+s/boot\.tomcat\./boot.web.embedded.tomcat./
 s/boot\.web\.server\.context\./boot.web.context./
 s/boot\.web\.server\.(reactive|servlet)\.context\./boot.web.\1.context./
 s/\.on(Method|Constructor)Invocation\(/.on\1(/
