@@ -9,7 +9,10 @@ import io.memberlist.spring.request.ClusterRequests;
 import io.memberlist.spring.request.Question;
 import io.memberlist.spring.test.AutoConfigureMemberlist;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -20,7 +23,11 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.GenericApplicationContext;
 
 /** Virtual time passes while the application waits for answers at its start, and no longer. */
@@ -62,24 +69,58 @@ class AskingAtStartupTest {
     }
   }
 
+  /** Stands for a multicaster with a pool whose threads overtake each other. */
+  @AutoConfigureMemberlist
+  static class LateEvents {
+    final Deque<Runnable> deliveries = new ConcurrentLinkedDeque<>();
+
+    @Bean
+    ApplicationEventMulticaster applicationEventMulticaster() {
+      var multicaster = new SimpleApplicationEventMulticaster();
+      multicaster.setTaskExecutor(deliveries::add);
+      return multicaster;
+    }
+  }
+
   @Test
   void aRunnerAndAListenerOfTheReadyEventGetTheirAnswers() {
     var before = Thread.getAllStackTraces().keySet();
-    try (var context =
-        new SpringApplicationBuilder(TestedApplication.class, Asking.class)
-            .run(
-                "--spring.application.name=shop",
-                "--memberlist.trusted-network=true",
-                "--memberlist.join.fail-fast=true",
-                "--memberlist.leave.propagation-delay=0")) {
+    try (var context = start(Asking.class)) {
       assertThat(context.getBean(Asking.class).answered).containsExactly("runner", "listener");
-      await()
-          .untilAsserted(
-              () ->
-                  assertThat(Thread.getAllStackTraces().keySet())
-                      .filteredOn(thread -> !before.contains(thread))
-                      .extracting(Thread::getName)
-                      .doesNotContain("memberlist-virtual-time"));
+      awaitTimeStandingStill(before);
     }
+  }
+
+  @Test
+  void timeStandsStillAfterTheStartInWhateverOrderAPoolDeliversItsEvents() {
+    var before = Thread.getAllStackTraces().keySet();
+    try (var context = start(LateEvents.class)) {
+      context
+          .getBean(LateEvents.class)
+          .deliveries
+          .descendingIterator()
+          .forEachRemaining(Runnable::run);
+
+      awaitTimeStandingStill(before);
+    }
+  }
+
+  private static ConfigurableApplicationContext start(Class<?> configuration) {
+    return new SpringApplicationBuilder(TestedApplication.class, configuration)
+        .run(
+            "--spring.application.name=shop",
+            "--memberlist.trusted-network=true",
+            "--memberlist.join.fail-fast=true",
+            "--memberlist.leave.propagation-delay=0");
+  }
+
+  private static void awaitTimeStandingStill(Set<Thread> before) {
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(Thread.getAllStackTraces().keySet())
+                    .filteredOn(thread -> !before.contains(thread))
+                    .extracting(Thread::getName)
+                    .doesNotContain("memberlist-virtual-time"));
   }
 }
