@@ -114,6 +114,19 @@ class WaysToSupplySettingsTest {
   }
 
   @Test
+  void aCircularPlaceholderInAnUnboundValueHidesNoWarningAndShowsNoKey(CapturedOutput output)
+      throws IOException {
+    var environment =
+        environment(
+            "{loop: '${loop}', memberlist.secret-key: ['<other>${loop}']}",
+            null,
+            "MEMBERLIST_KEY=<key>");
+
+    assertThat(warnings(environment, output))
+        .anyMatch(line -> line.contains("Unknown property MEMBERLIST_KEY,"));
+  }
+
+  @Test
   void aListThatLacksItsFirstEntryIsWarnedOf(CapturedOutput output) throws IOException {
     var environment = environment(null, null, "/memberlist/encryption/keys/1=<key>");
 
