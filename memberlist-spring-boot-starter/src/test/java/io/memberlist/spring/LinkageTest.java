@@ -29,7 +29,8 @@ class LinkageTest {
           "autoconfigure.StartClasses ",
           "autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration$Caches$Meters ",
           "autoconfigure.health.",
-          "internal.health.HealthGroups$Boot4 ");
+          "internal.health.HealthGroups$Boot4 ",
+          "internal.lifecycle.TestPauseListener ");
 
   private static final List<String> ONLY_ON_BOOT_3 = List.of("internal.boot3.");
 

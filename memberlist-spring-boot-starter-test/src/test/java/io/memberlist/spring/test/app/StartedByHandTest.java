@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -38,6 +39,7 @@ class StartedByHandTest {
               secret-key: ${UNSET_GOSSIP_KEY}
             """);
     return new SpringApplicationBuilder(TestedApplication.class)
+        .web(WebApplicationType.NONE)
         .properties("spring.config.location=file:" + file);
   }
 
@@ -125,6 +127,7 @@ class StartedByHandTest {
 
     try (var context =
         new SpringApplicationBuilder(TestedApplication.class)
+            .web(WebApplicationType.NONE)
             .profiles("dev")
             .properties(
                 "spring.config.location=file:" + resources + "/", "memberlist.auto-startup=false")
