@@ -14,7 +14,8 @@ import java.util.List;
 public interface SeedProvider {
 
   /**
-   * Returns the currently known seeds. Called on the joining thread; may block.
+   * Returns the currently known seeds. Called on the joining thread. It may block, but needs a
+   * timeout, because no seed is tried until it returns, not even a configured one.
    *
    * @return members, {@code [name/]host[:port]}; may be empty
    */
