@@ -7,7 +7,8 @@ public interface AliveDelegate {
   /**
    * Called before any node announcement takes effect, including those of known nodes and the local
    * node. Runs on the protocol thread, so it must be quick. It may query and send, but must not
-   * call methods that wait for that thread: join, leave, updateNode, ping, sync and shutdown.
+   * call methods that wait for that thread: join, leave, updateNode, ping, sync, forget and
+   * shutdown.
    *
    * @throws VetoException to ignore the announcement
    */
