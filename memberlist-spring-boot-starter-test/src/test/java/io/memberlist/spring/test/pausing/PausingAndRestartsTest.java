@@ -6,8 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Memberlist;
 import io.memberlist.channel.Gap;
+import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.cluster.ClusterEventsMissedEvent;
+import io.memberlist.spring.test.pausing.PausingShop.Catalogue;
 import io.memberlist.spring.test.pausing.PausingShop.Listeners;
+import java.util.Collections;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cache.CacheManager;
@@ -60,6 +64,31 @@ class PausingAndRestartsTest {
 
       awaitNoticeOfOneRestart(context);
     }
+  }
+
+  /** Such notices are limited to one a second, by a timer that the stopping node drops. */
+  @Test
+  void droppedEventsAreReportedBeforeAndAfterAPause() {
+    try (var context = start("")) {
+      dropEvents(context);
+
+      context.pause();
+      context.restart();
+
+      dropEvents(context);
+    }
+  }
+
+  private static void dropEvents(ConfigurableApplicationContext context) {
+    var listeners = context.getBean(Listeners.class);
+    var publisher = context.getBean(ClusterEventPublisher.class);
+    listeners.missed.clear();
+    var megabyte = new Catalogue("x".repeat(1_000_000));
+    listeners.mayReadCatalogues = new CompletableFuture<>();
+    Collections.nCopies(40, megabyte).forEach(publisher::publish);
+    listeners.mayReadCatalogues.complete(null);
+    await().atMost(ofSeconds(30)).until(() -> !listeners.missed.isEmpty());
+    assertThat(listeners.missed).allMatch(notice -> notice.getCause() == Gap.Cause.DROPPED);
   }
 
   @Test

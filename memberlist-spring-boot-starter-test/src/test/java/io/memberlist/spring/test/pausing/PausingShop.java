@@ -7,6 +7,7 @@ import io.memberlist.spring.cluster.OwnershipChangedEvent;
 import io.memberlist.spring.cluster.RunOnCoordinator;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.boot.ApplicationRunner;
@@ -32,6 +33,9 @@ class PausingShop {
 
   @ClusterEvent("price")
   record Price(int cents) {}
+
+  @ClusterEvent("catalogue")
+  record Catalogue(String text) {}
 
   static class Job {
     private final AtomicInteger calls = new AtomicInteger();
@@ -60,10 +64,16 @@ class PausingShop {
   static class Listeners {
     final Queue<Price> prices = new ConcurrentLinkedQueue<>();
     final Queue<ClusterEventsMissedEvent> missed = new ConcurrentLinkedQueue<>();
+    volatile CompletableFuture<Void> mayReadCatalogues = CompletableFuture.completedFuture(null);
 
     @EventListener
     void on(Price price) {
       prices.add(price);
+    }
+
+    @EventListener
+    void on(Catalogue catalogue) {
+      mayReadCatalogues.join();
     }
 
     @EventListener

@@ -1,5 +1,7 @@
 package io.memberlist.spring.test.pausing;
 
+import static io.memberlist.Memberlist.Status.RUNNING;
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -11,6 +13,7 @@ import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.test.AutoConfigureMemberlist;
 import io.memberlist.spring.test.TestCluster;
+import io.memberlist.spring.test.TestPeer;
 import io.memberlist.spring.test.pausing.PausingShop.Consumer;
 import io.memberlist.spring.test.pausing.PausingShop.Job;
 import io.memberlist.spring.test.pausing.PausingShop.Listeners;
@@ -22,12 +25,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.ClassOrderer;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -65,14 +71,19 @@ class PausingSuiteTest {
       assertThat(VISITED.values())
           .filteredOn(other -> other != context && other.isActive())
           .extracting(other -> other.getBean(Memberlist.class).status())
-          .doesNotContain(Memberlist.Status.RUNNING);
+          .doesNotContain(RUNNING);
       caches.getCache("prices").put("tea", 3);
+      listeners.prices.clear();
     }
 
     @AfterEach
     void nothingIsMissedClearedOrWarnedOf(CapturedOutput sinceThePreviousClass) {
+      LoggerFactory.getLogger(PausingSuiteTest.class).warn("the test's own warning");
       assertThat(sinceThePreviousClass.getAll().lines())
-          .noneMatch(line -> line.matches("\\S+ (WARN|ERROR) +io?\\.m.*"));
+          .filteredOn(line -> line.matches("\\S+ (WARN|ERROR) +io?\\.m.*"))
+          .singleElement()
+          .asString()
+          .endsWith("the test's own warning");
       assertThat(listeners.missed).isEmpty();
       assertThat(caches.getCache("countries").get("NZ")).as("the entry from startup").isNotNull();
       assertThat(caches.getCache("prices").get("tea")).as("this test's entry").isNotNull();
@@ -91,7 +102,6 @@ class PausingSuiteTest {
       assertThat(job.calls()).isEqualTo(calls + 1);
       assertThat(ownership.isMine("tenant")).isTrue();
 
-      listeners.prices.clear();
       publisher.publish(new Price(1));
       int runs = job.runs();
       // Five runs outlast the quarter of a second after which a restart would clear the caches.
@@ -142,6 +152,7 @@ class PausingSuiteTest {
 
   @SpringBootTest(classes = PausingShop.class, webEnvironment = NONE)
   @AutoConfigureMemberlist
+  @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
   abstract static class InMemory extends WithNode {
     @Autowired TestCluster cluster;
 
@@ -154,6 +165,34 @@ class PausingSuiteTest {
       cluster.advance(ofSeconds(1));
 
       assertThat(other.bean(Listeners.class).prices).containsExactly(new Price(2));
+    }
+
+    /** Two clears in quick succession make the second wait, and with it that instance's event. */
+    @Test
+    void anEventThatWaitsForAnEvictionDelaysNoOtherSender() {
+      var other = cluster.startInstance();
+      caches.getCache("stock").put("tea", 1);
+      var stock = other.bean(CacheManager.class).getCache("stock");
+      stock.clear();
+      cluster.advance(ofMillis(30));
+      stock.clear();
+      other.bean(ClusterEventPublisher.class).publish(new Price(3));
+      cluster.advance(ofMillis(20));
+
+      publisher.publish(new Price(4));
+      cluster.advance(ofSeconds(1));
+
+      assertThat(listeners.prices).containsExactly(new Price(4), new Price(3));
+    }
+
+    /** Either would keep the resumed node from joining. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void theLastTestLeavesAPartitionAndFailedPeersBehind() {
+      cluster.partition(context.getBean(Memberlist.class).config().name());
+      cluster.peers().forEach(TestPeer::fail);
+
+      assertThat(cluster.peers()).noneMatch(peer -> peer.memberlist().status() == RUNNING);
     }
 
     @Override

@@ -54,7 +54,7 @@ final class MissedNotices {
               "Cluster events of {} were missed, because they came before the application was ready",
               sender);
       case RESTARTED -> {
-        resting.clear(); // A node that stops drops its timers.
+        restarted();
         losses.warn(
             "Cluster events may have been missed, because {} was stopped or far behind", sender);
       }
@@ -82,6 +82,11 @@ final class MissedNotices {
       listeners.missed(sender, Gap.Cause.DROPPED);
       channel.schedule(PAUSE, () -> endRest(sender));
     }
+  }
+
+  /** Resets the rate limit, because the node has dropped the timers that would have done so. */
+  void restarted() {
+    resting.clear();
   }
 
   private void endRest(String sender) {
