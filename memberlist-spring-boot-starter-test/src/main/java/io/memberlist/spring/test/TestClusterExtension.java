@@ -5,7 +5,6 @@ import io.memberlist.test.FailureReport;
 import io.memberlist.test.VirtualCluster;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -22,11 +21,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  * while a test waits, reports its state when a test fails, and stops the instances of a test.
  */
 final class TestClusterExtension
-    implements ParameterResolver,
-        InvocationInterceptor,
-        BeforeEachCallback,
-        AfterEachCallback,
-        AfterAllCallback {
+    implements ParameterResolver, InvocationInterceptor, BeforeEachCallback, AfterEachCallback {
 
   private static final ExtensionContext.Namespace NAMESPACE =
       ExtensionContext.Namespace.create(TestClusterExtension.class);
@@ -52,7 +47,6 @@ final class TestClusterExtension
     var cluster = application.getBean(TestCluster.class);
     // After the test, @DirtiesContext may have closed the context, and asking would start another.
     context.getStore(NAMESPACE).put(TestCluster.class, cluster);
-    ofItsClass(context).getStore(NAMESPACE).put(TestCluster.class, cluster);
     cluster.restore();
     application.getBean(MemberlistEvents.class).clear();
   }
@@ -94,21 +88,6 @@ final class TestClusterExtension
       report(context, cluster.virtual());
       cluster.stopInstances();
     }
-  }
-
-  @Override
-  public void afterAll(ExtensionContext context) {
-    var cluster = context.getStore(NAMESPACE).get(TestCluster.class, TestCluster.class);
-    if (cluster != null) {
-      cluster.makeJoinable();
-    }
-  }
-
-  /** The parent of a parameterized test's context is that of its method, not of its class. */
-  private static ExtensionContext ofItsClass(ExtensionContext context) {
-    return context.getTestMethod().isEmpty()
-        ? context
-        : ofItsClass(context.getParent().orElseThrow());
   }
 
   private static void report(ExtensionContext context, VirtualCluster cluster) {

@@ -13,7 +13,6 @@ import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.test.AutoConfigureMemberlist;
 import io.memberlist.spring.test.TestCluster;
-import io.memberlist.spring.test.TestPeer;
 import io.memberlist.spring.test.pausing.PausingShop.Consumer;
 import io.memberlist.spring.test.pausing.PausingShop.Job;
 import io.memberlist.spring.test.pausing.PausingShop.Listeners;
@@ -188,9 +187,10 @@ class PausingSuiteTest {
     /** Either would keep the resumed node from joining. */
     @Test
     @Order(Integer.MAX_VALUE)
-    void theLastTestLeavesAPartitionAndFailedPeersBehind() {
+    void theLastTestLeavesAPartitionAndNoPeerBehind() {
+      cluster.peer("peer-1").leave();
+      cluster.peer("peer-2").fail();
       cluster.partition(context.getBean(Memberlist.class).config().name());
-      cluster.peers().forEach(TestPeer::fail);
 
       assertThat(cluster.peers()).noneMatch(peer -> peer.memberlist().status() == RUNNING);
     }
