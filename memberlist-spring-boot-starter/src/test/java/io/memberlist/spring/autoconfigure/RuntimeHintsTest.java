@@ -2,6 +2,7 @@ package io.memberlist.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.Node;
 import io.memberlist.spring.autoconfigure.actuate.EventDescriptor;
 import io.memberlist.spring.autoconfigure.actuate.MemberDescriptor;
 import io.memberlist.spring.autoconfigure.actuate.MemberlistDescriptor;
@@ -50,6 +51,35 @@ class RuntimeHintsTest {
                   .withMemberCategories(
                       MemberCategory.INVOKE_PUBLIC_METHODS, MemberCategory.INVOKE_DECLARED_METHODS))
           .as(type.getName())
+          .accepts(hints);
+    }
+  }
+
+  @Test
+  void aConditionOfAListenerMayNameItsEvent() throws ClassNotFoundException {
+    var hints = new RuntimeHints();
+    new MemberlistRuntimeHints().registerHints(hints, getClass().getClassLoader());
+    var root = Class.forName("org.springframework.context.event.EventExpressionRootObject");
+
+    assertThat(RuntimeHintsPredicates.reflection().onMethodInvocation(root, "event"))
+        .accepts(hints);
+  }
+
+  @Test
+  void anEventOrAnswerMayContainANode() {
+    var hints = new RuntimeHints();
+    new MemberlistRuntimeHints().registerHints(hints, getClass().getClassLoader());
+
+    for (var type : List.of(Node.class, Node.Versions.class)) {
+      assertThat(
+              RuntimeHintsPredicates.reflection()
+                  .onType(type)
+                  .withMemberCategory(MemberCategory.INVOKE_DECLARED_CONSTRUCTORS))
+          .as(type.getName())
+          .accepts(hints);
+    }
+    for (var component : Node.Versions.class.getRecordComponents()) {
+      assertThat(RuntimeHintsPredicates.reflection().onMethodInvocation(component.getAccessor()))
           .accepts(hints);
     }
   }
