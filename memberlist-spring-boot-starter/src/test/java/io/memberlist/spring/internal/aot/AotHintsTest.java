@@ -20,6 +20,7 @@ import org.springframework.asm.ClassWriter;
 import org.springframework.asm.Opcodes;
 import org.springframework.beans.factory.aot.AotServices;
 import org.springframework.boot.json.JsonParserFactory;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.ClassUtils;
 
@@ -70,6 +71,17 @@ class AotHintsTest {
                 RuntimeHintsPredicates.reflection()
                     .onType(ClassUtils.resolveClassName(type, null))
                     .test(hints));
+  }
+
+  /** The code takes this name from a class literal, so the test above does not see it. */
+  @Test
+  void springsOwnCacheManagerIsFoundByName() {
+    var hints = new RuntimeHints();
+
+    new LookupRuntimeHints().registerHints(hints, null);
+
+    assertThat(RuntimeHintsPredicates.reflection().onType(ConcurrentMapCacheManager.class))
+        .accepts(hints);
   }
 
   @Test
