@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.cloud.bus.BusBridge;
@@ -24,6 +25,10 @@ import org.springframework.cloud.bus.ServiceMatcher;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 import org.springframework.cloud.bus.event.UnknownRemoteApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.core.io.DefaultResourceLoader;
+import org.springframework.core.type.filter.AssignableTypeFilter;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -112,12 +117,26 @@ public final class MemberlistBusBridge
     channel.close();
   }
 
-  /** Lets a native image set the origin of an event. */
+  /**
+   * Lets a native image set the origin of an event, and read and write the bus's own events, for
+   * which Spring Cloud Bus has no hints.
+   */
   public static final class Hints implements RuntimeHintsRegistrar {
 
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
       hints.reflection().registerField(ORIGIN);
+      var scanner = new ClassPathScanningCandidateComponentProvider(false);
+      scanner.setResourceLoader(new DefaultResourceLoader(classLoader));
+      scanner.addIncludeFilter(new AssignableTypeFilter(RemoteApplicationEvent.class));
+      var registrar = new BindingReflectionHintsRegistrar();
+      for (var event :
+          scanner.findCandidateComponents(RemoteApplicationEvent.class.getPackageName())) {
+        var type =
+            ClassUtils.resolveClassName(String.valueOf(event.getBeanClassName()), classLoader);
+        registrar.registerReflectionHints(hints.reflection(), type);
+        hints.resources().registerType(type); // The bus scans class files to find its events.
+      }
     }
   }
 }
