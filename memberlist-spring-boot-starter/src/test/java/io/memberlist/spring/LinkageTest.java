@@ -30,7 +30,8 @@ class LinkageTest {
           "autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration$Caches$Meters ",
           "autoconfigure.health.",
           "internal.health.HealthGroups$Boot4 ",
-          "internal.lifecycle.TestPauseListener ");
+          "internal.lifecycle.TestPauseListener ",
+          "test.PausedClusterListener ");
 
   private static final List<String> ONLY_ON_BOOT_3 = List.of("internal.boot3.");
 
