@@ -10,7 +10,7 @@ class UpgradeTest {
 
   @Test
   void aRolloutWithSurgeFromTheLastReleaseLosesNothing() throws Exception {
-    assertNothingIsLost("2a2883f1");
+    assertNothingIsLost("dbf48f86");
   }
 
   /** That release needs a list of caches, and does not keep Hibernate's cache fresh. */
