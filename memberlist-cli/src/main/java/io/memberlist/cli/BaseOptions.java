@@ -31,10 +31,10 @@ public final class BaseOptions {
       description = "Enables this library's protocol improvements.")
   private boolean improved;
 
-  /** Picocli fills them. */
+  /** Creates the options, whose values Picocli then sets. */
   public BaseOptions() {}
 
-  /** Where the rest begins. */
+  /** Returns the preset, whose defaults the other options override. */
   public Preset preset() {
     return preset;
   }
@@ -44,7 +44,7 @@ public final class BaseOptions {
     return compress;
   }
 
-  /** A configuration with these options, to go on with. */
+  /** Returns a builder with these options applied, to which a command adds its own. */
   public Config.Builder builder() {
     var builder = preset.builder().enableCompression(compress);
     if (improved) {

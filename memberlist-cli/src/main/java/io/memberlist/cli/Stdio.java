@@ -85,7 +85,7 @@ public record Stdio(
     }
   }
 
-  /** Tells people a sentence. */
+  /** Writes a message for the user to standard error, and flushes it. */
   public void complain(String sentence) {
     synchronized (err) {
       err.println(sentence);
@@ -93,7 +93,7 @@ public record Stdio(
     }
   }
 
-  /** The same, with another output. */
+  /** Returns a copy that writes its output to another stream. */
   public Stdio withOut(PrintStream other) {
     return new Stdio(in, other, err, clock, atTerminal, noColour);
   }
