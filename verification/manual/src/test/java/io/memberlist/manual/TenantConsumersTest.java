@@ -20,6 +20,9 @@ import org.springframework.boot.ApplicationRunner;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
 /** Runs the long-running work of {@code docs/ownership.md} as in production. */
 @Tag("long")
@@ -30,18 +33,34 @@ class TenantConsumersTest {
   @Import({TenantConsumers.class, RecordingBroker.class, EarlierListener.class, Runner.class})
   static class Worker {}
 
+  @EnableScheduling
+  static class Scheduling {}
+
   /** Keeps a list, so that a second consumer of one tenant would show. */
   static class RecordingBroker implements TenantConsumers.Broker {
     private final List<String> consumers = new CopyOnWriteArrayList<>();
+    private volatile String failingTenant;
+
+    RecordingBroker(Environment environment) {
+      failingTenant = environment.getProperty("failing-tenant", "");
+    }
 
     @Override
     public void startConsumer(String tenant) {
+      failFor(tenant);
       consumers.add(tenant);
     }
 
     @Override
     public void stopConsumer(String tenant) {
+      failFor(tenant);
       consumers.remove(tenant);
+    }
+
+    private void failFor(String tenant) {
+      if (tenant.equals(failingTenant)) {
+        throw new IllegalStateException("expected by the test");
+      }
     }
   }
 
@@ -127,6 +146,26 @@ class TenantConsumersTest {
     }
 
     assertThat(consumers).isEmpty();
+  }
+
+  @Test
+  void aFailingTenantAffectsNoOtherAndIsRetried() {
+    RecordingBroker broker;
+    var sources =
+        "spring.main.sources=" + Worker.class.getName() + "," + Scheduling.class.getName();
+    try (var instance = start("a", sources, "failing-tenant=acme")) {
+      broker = instance.context().getBean(RecordingBroker.class);
+      eventually(() -> assertThat(broker.consumers).containsExactly("globex", "initech"));
+
+      broker.failingTenant = "";
+      var schedule = instance.context().getBean(ScheduledAnnotationBeanPostProcessor.class);
+      schedule.getScheduledTasks().forEach(task -> task.getTask().getRunnable().run());
+      assertThat(broker.consumers).containsExactlyInAnyOrderElementsOf(TENANTS);
+
+      broker.failingTenant = "acme";
+    }
+
+    assertThat(broker.consumers).containsExactly("acme");
   }
 
   @Test
