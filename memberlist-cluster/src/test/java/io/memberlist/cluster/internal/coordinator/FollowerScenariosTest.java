@@ -42,6 +42,19 @@ class FollowerScenariosTest extends Scene {
     assertThat(c.heardAnswers.get("b").confirmed()).isFalse();
   }
 
+  @Test
+  void aFollowerThatIsShuttingDownConfirmsNoRun() {
+    var a = holder("a");
+    var b = app("b");
+    cluster.latency(ofMillis(50), ofMillis(50));
+
+    a.announce(1);
+    b.node.memberlist().shutdown();
+    pass(200);
+
+    assertThat(a.heardAnswers).isEmpty();
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aFollowerConfirmsAnEarlierDueTimeOnlyForAHolderWhoseClockIsBehind(boolean behind) {

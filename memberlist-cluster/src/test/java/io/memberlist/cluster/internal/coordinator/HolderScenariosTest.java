@@ -180,6 +180,23 @@ class HolderScenariosTest extends Scene {
   }
 
   @Test
+  void aRunThatWasAnnouncedBeforeTheClockWasSetBackIsNotGivenUpWithABacklog() {
+    var a = coordinator("a");
+    var b = scripted("b", it -> it.onAnnouncement = run -> null);
+    a.due(100);
+    b.onAnnouncement = run -> new Answer(run, true);
+    a.slow = true;
+
+    clockSetBackSeconds = 90;
+    a.due(10, 11, 12);
+    b.send(new Answer(b.heardRuns.get(0), true));
+    a.finish();
+
+    assertThat(ran).containsExactly("a 10", "a 100");
+    assertSkips();
+  }
+
+  @Test
   void theEndOfAnEarlierRunDoesNotLetAnotherOverlapOneThatIsMadeUpFor() {
     var a = coordinator("a");
     a.slow = true;

@@ -179,6 +179,9 @@ abstract class Scene {
   /** What instances that are added from now on do before their node starts. */
   Consumer<App> beforeStart = app -> {};
 
+  /** How far the time of day has been set back on all instances. */
+  long clockSetBackSeconds;
+
   private final Roster roster =
       new Roster() {
         @Override
@@ -218,7 +221,7 @@ abstract class Scene {
   }
 
   Instant clock() {
-    return Instant.ofEpochSecond(100).plus(cluster.now());
+    return Instant.ofEpochSecond(100 - clockSetBackSeconds).plus(cluster.now());
   }
 
   /** Starts an instance that has added the given jobs. */

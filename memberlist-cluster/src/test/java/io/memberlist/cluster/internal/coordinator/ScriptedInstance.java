@@ -14,9 +14,11 @@ import io.memberlist.test.VirtualNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -33,12 +35,14 @@ final class ScriptedInstance implements ChannelHandler, QuorumGuard.User {
   boolean released;
   boolean answers = true;
   boolean olderVersion;
-  boolean listsOthers = true;
   long clockLeadSeconds;
   Duration startedAt;
   final Map<String, String> schedules = new LinkedHashMap<>();
   final List<Run> runs = new ArrayList<>();
   final List<Waiting> waiting = new ArrayList<>();
+
+  /** The instances that it reports as missing from its member list. */
+  final Set<String> overlooks = new HashSet<>();
 
   /** Gives the answer to an announcement, or null for none. */
   Function<Run, Answer> onAnnouncement = run -> new Answer(run, true);
@@ -115,7 +119,10 @@ final class ScriptedInstance implements ChannelHandler, QuorumGuard.User {
     var message = CoordinatorMessage.decode(bytes).orElseThrow();
     if (message instanceof Status status && status.question() != 0 && answers) {
       var listedAs =
-          node.memberlist().node(sender).filter(it -> listsOthers).map(Node::addressText);
+          node.memberlist()
+              .node(sender)
+              .filter(it -> !overlooks.contains(sender))
+              .map(Node::addressText);
       channel.send(sender, status(status.question(), listedAs.orElse("")).encode());
     } else if (message instanceof Answer answer) {
       heardAnswers.put(sender, answer);

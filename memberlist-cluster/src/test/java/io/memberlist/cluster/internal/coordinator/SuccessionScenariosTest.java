@@ -277,6 +277,39 @@ class SuccessionScenariosTest extends Scene {
     assertThat(a.coordinator.isCoordinator()).isFalse();
   }
 
+  @Test
+  void aFormerHolderThatIsFirstAgainStopsAtOnceWhileAnotherHasTheRole() {
+    var b = coordinator("b");
+    b.slow = true;
+    b.due(1, 2);
+    starts.put("a", 1L);
+    var a = holder("a");
+    b.finish();
+    a.answers = false; // This keeps b from asking for the role before it stops.
+    unready.add("a");
+    a.tell();
+
+    assertThat(b.stop()).isLessThan(100);
+
+    assertThat(ran).containsExactly("b 1");
+  }
+
+  @Test
+  void aStatusThatArrivesDuringAShutdownDoesNotKeepTheRestartedNodeFromTheRole() {
+    var a = coordinator("a");
+    var b = scripted("b");
+    cluster.latency(ofMillis(50), ofMillis(50));
+    a.retire();
+    b.tell();
+    a.node.memberlist().shutdown();
+
+    a.node.restart();
+    a.due(1);
+    pass(6000);
+
+    assertThat(ran).containsExactly("a 1");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"WANTING", "HOLDING"})
   void aHolderGivesWayOnlyToOneThatIsAheadAndClaimsTheRole(Role claim) {
