@@ -10,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -41,6 +42,14 @@ record Application(ConfigurableApplicationContext context) implements AutoClosea
   /** Starts an application that exposes all endpoints of the actuator. */
   static Application startWithWeb(String... properties) {
     return start("servlet", List.of(properties));
+  }
+
+  /** Starts a web application that has beans and settings of its own. */
+  static Application startWithWeb(SpringApplication application, Map<String, String> settings) {
+    var arguments = new LinkedHashMap<String, String>();
+    DEFAULTS.forEach(property -> arguments.put(property.split("=", 2)[0], "--" + property));
+    settings.forEach((name, value) -> arguments.put(name, "--" + name + "=" + value));
+    return new Application(application.run(arguments.values().toArray(String[]::new)));
   }
 
   private static Application start(String web, List<String> properties) {
@@ -76,6 +85,13 @@ record Application(ConfigurableApplicationContext context) implements AutoClosea
     } catch (IOException | InterruptedException e) {
       throw new IllegalStateException(method + " " + path + " failed", e);
     }
+  }
+
+  /** Sends a GET request with one header. */
+  HttpResponse<String> get(String path, String header, String value) {
+    var port = context.getEnvironment().getRequiredProperty("local.server.port");
+    var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path));
+    return CLIENT.sendAsync(request.header(header, value).build(), BodyHandlers.ofString()).join();
   }
 
   @Override

@@ -62,13 +62,15 @@ public final class Pages {
 
   /** All blocks of all pages. */
   static Stream<Block> blocks() {
-    return ALL.stream()
-        .flatMap(
-            page ->
-                BLOCK
-                    .matcher(read(page))
-                    .results()
-                    .map(result -> new Block(page, result.group(1), result.group(2))));
+    return ALL.stream().flatMap(Pages::blocksOf);
+  }
+
+  /** All blocks of one page. */
+  static Stream<Block> blocksOf(String page) {
+    return BLOCK
+        .matcher(read(page))
+        .results()
+        .map(result -> new Block(page, result.group(1), result.group(2)));
   }
 
   /** All blocks in one language. */
