@@ -56,7 +56,9 @@ class ExistingApplication {
               "spring.cloud.discovery.client.simple.instances.billing[0].uri",
               "http://billing.invalid:80"),
           entry("management.endpoints.web.exposure.include", "health,info"),
-          entry("management.endpoint.health.probes.enabled", "true"));
+          entry("management.endpoint.health.probes.enabled", "true"),
+          entry("management.endpoint.health.group.readiness.include", "readinessState,ping"),
+          entry("management.endpoint.health.group.readiness.show-components", "always"));
 
   record Order(int orderId) {}
 

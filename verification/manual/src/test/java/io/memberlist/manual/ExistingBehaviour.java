@@ -54,6 +54,7 @@ record ExistingBehaviour(Application application) {
         check("the hidden endpoint busenv", () -> asClerk("/actuator/busenv").statusCode(), 404),
         check("the liveness probe", () -> status("/actuator/health/liveness"), 200),
         check("the readiness probe", () -> status("/actuator/health/readiness"), 200),
+        check("the probe's own indicator", () -> status("/actuator/health/readiness/ping"), 200),
         check("what makes revoked tokens expire", this::limitsOfRevokedTokens, List.of()));
   }
 
