@@ -90,6 +90,11 @@ final class Readme {
     return only("command " + start, commands(start));
   }
 
+  /** Returns the start from a class archive. As printed, it would ignore an unusable archive. */
+  String commandThatNeedsItsArchive() {
+    return command("java -XX:SharedArchiveFile").replaceFirst("java", "java -Xshare:on");
+  }
+
   private static String only(String what, List<String> found) {
     if (found.size() != 1) {
       throw new AssertionError("the page should have one " + what + ", but has " + found);
