@@ -9,6 +9,7 @@ import io.memberlist.spring.test.AutoConfigureMemberlist;
 import io.memberlist.spring.test.TestCluster;
 import io.memberlist.spring.test.TestInstance;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +23,8 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.support.CronExpression;
 
 /** Runs the clean-up in virtual time, where the test calls it in place of the scheduler. */
 @Tag("long")
@@ -93,6 +96,15 @@ class AbandonedWorkTest {
     cluster.partition(cutOff);
 
     assertThat(releasedBy(workers, cluster)).containsExactly(cutOff);
+  }
+
+  @Test
+  void theCleanUpIsDueEveryMinute() throws NoSuchMethodException {
+    var schedule = AbandonedWork.class.getMethod("release").getAnnotation(Scheduled.class);
+    var noon = LocalDateTime.parse("2026-03-01T12:00");
+
+    assertThat(schedule).isNotNull();
+    assertThat(CronExpression.parse(schedule.cron()).next(noon)).isEqualTo(noon.plusMinutes(1));
   }
 
   @Test

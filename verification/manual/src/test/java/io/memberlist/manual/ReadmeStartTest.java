@@ -161,6 +161,7 @@ class ReadmeStartTest {
       soon().until(() -> linesStarting(name + " joined, members: ").size() == PORTS.size());
     }
     assertThat(console()).doesNotContain("is now called", " is gone: ");
+    assertTheJobIsCoordinated();
     assertEvictionsAreShared();
 
     instance("three").destroyForcibly();
@@ -207,6 +208,16 @@ class ReadmeStartTest {
 
   private List<String> linesStarting(String pattern) {
     return console().lines().filter(line -> line.matches(pattern + ".*")).toList();
+  }
+
+  /** The job is due only at night, so this looks it up among the coordinator's jobs. */
+  private void assertTheJobIsCoordinated() {
+    soon()
+        .untilAsserted(
+            () -> {
+              var status = JSON.readTree(get(PORTS.get(0), "/actuator/memberlist/instances"));
+              assertThat(status.path("jobs").toString()).contains("sendReports");
+            });
   }
 
   private void assertEvictionsAreShared() throws Exception {

@@ -8,6 +8,7 @@ import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.cluster.CacheEvictions;
 import io.memberlist.spring.cluster.ClusterEvent;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.cluster.RunOnCoordinator;
 import io.memberlist.spring.internal.websocket.WebSocketRelay;
 import io.memberlist.spring.request.ClusterRequest;
@@ -91,6 +92,30 @@ class ReadmeTableTest {
   }
 
   @Test
+  void theEventReachesASecondInstance() throws IOException {
+    try (var one = start(firstYaml(), Events.class, List.of("--memberlist.name=one"));
+        var two = start(firstYaml(), Events.class, List.of("--memberlist.name=two"))) {
+      Recipe.join(one, two);
+
+      one.getBean(Events.class).call();
+
+      await().atMost(Duration.ofMinutes(1)).until(() -> two.getBean(Events.class).heard);
+    }
+  }
+
+  @Test
+  void theTenantBelongsToOneOfTwoInstances() throws IOException {
+    try (var one = start(firstYaml(), Tenants.class, List.of("--memberlist.name=one"));
+        var two = start(firstYaml(), Tenants.class, List.of("--memberlist.name=two"))) {
+      Recipe.join(one, two);
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> one.getBean(Tenants.class).call() ^ two.getBean(Tenants.class).call());
+    }
+  }
+
+  @Test
   void cacheEvictionStartsInAnApplicationThatHasNoCacheYet() throws IOException {
     var eviction = List.of("--memberlist.cache-eviction.enabled=true");
 
@@ -150,6 +175,7 @@ class ReadmeTableTest {
 
   @EnableScheduling
   static class Jobs implements Callable<Boolean> {
+    @Autowired private MemberlistCoordinator coordinator;
     private final AtomicBoolean ran = new AtomicBoolean();
 
     @Scheduled(cron = "* * * * * *")
@@ -160,7 +186,8 @@ class ReadmeTableTest {
 
     @Override
     public Boolean call() {
-      return ran.get();
+      // A single instance would also run the job without the annotation.
+      return ran.get() && coordinator.jobs().stream().anyMatch(job -> job.lastRun() != null);
     }
   }
 
