@@ -3,7 +3,6 @@ package io.memberlist.eureka.programs;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -12,12 +11,15 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
+import org.springframework.boot.http.client.HttpClientSettings;
+import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Scope;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.NestedExceptionUtils;
-import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
@@ -45,19 +47,20 @@ public class Load {
   @Value("${load.deadline:" + DEADLINE_SECONDS + "}")
   private int deadlineSeconds;
 
-  /** The HTTP library is named, because Eureka would otherwise bring one that retries. */
+  /**
+   * The builder of docs/calls.md, whose time-outs are optional here. It names the HTTP library,
+   * because Eureka would otherwise bring one that retries.
+   */
   @Bean(defaultCandidate = false)
+  @Scope("prototype")
   @LoadBalanced
-  static RestClient.Builder balanced(@Value("${load.timeouts:false}") boolean timeouts) {
-    var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-    if (timeouts) {
-      http.connectTimeout(Duration.ofMillis(500));
-    }
-    var requests = new JdkClientHttpRequestFactory(http.build());
-    if (timeouts) {
-      requests.setReadTimeout(Duration.ofSeconds(1));
-    }
-    return RestClient.builder().requestFactory(requests);
+  static RestClient.Builder balanced(
+      RestClientBuilderConfigurer boot,
+      HttpClientSettings settings,
+      @Value("${load.timeouts:false}") boolean timeouts) {
+    var timed = settings.withTimeouts(Duration.ofMillis(500), Duration.ofSeconds(1));
+    var requests = ClientHttpRequestFactoryBuilder.jdk().build(timeouts ? timed : settings);
+    return boot.configure(RestClient.builder()).requestFactory(requests);
   }
 
   @EventListener
