@@ -96,7 +96,9 @@ public enum Metric {
   CHANNEL_FORGOTTEN("memberlist.channel.forgotten", COUNTER),
   CHANNEL_POSTPONED_PACKET("memberlist.channel.postponed", COUNTER, "repair", "packet"),
   CHANNEL_POSTPONED_RELAY("memberlist.channel.postponed", COUNTER, "repair", "relay"),
-  CHANNEL_POSTPONED_STREAM("memberlist.channel.postponed", COUNTER, "repair", "stream");
+  CHANNEL_POSTPONED_STREAM("memberlist.channel.postponed", COUNTER, "repair", "stream"),
+  CHANNEL_CONNECTIONS_REUSED("memberlist.channel.connections", COUNTER, "outcome", "reused"),
+  CHANNEL_CONNECTIONS_DECLINED("memberlist.channel.connections", COUNTER, "outcome", "declined");
 
   /** The type of a metric. */
   public enum Kind {
@@ -189,6 +191,8 @@ public enum Metric {
           "Absent members and ended senders of the last hour that this node no longer remembers for others";
       case CHANNEL_POSTPONED_PACKET, CHANNEL_POSTPONED_RELAY, CHANNEL_POSTPONED_STREAM ->
           "Repairs of channels that had to wait, because too many others were on trial";
+      case CHANNEL_CONNECTIONS_REUSED, CHANNEL_CONNECTIONS_DECLINED ->
+          "Batches of busy channels that reused a TCP connection, or for which keep-alive was declined";
       case CHANNEL_BUSY ->
           "Times that this node told a sender to wait, because a handler was behind";
       case CHANNEL_BACKLOG -> "Size of the channel messages that wait for confirmation";

@@ -49,7 +49,7 @@ final class Forwarder {
       return CompletableFuture.completedFuture(null);
     }
     return pings
-        .sendStream(to, forward.data(), Route.CONNECT_TIMEOUT_NANOS)
+        .sendStream(to, reused -> forward.data().encode(), Route.CONNECT_TIMEOUT_NANOS)
         .whenComplete((receipt, failure) -> streams.release());
   }
 }

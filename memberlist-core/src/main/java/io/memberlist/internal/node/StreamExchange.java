@@ -13,6 +13,23 @@ public interface StreamExchange<T> {
   /** Receives an action that closes the new connection, and so ends the exchange early. */
   default void onConnected(Runnable close) {}
 
+  /** Returns whether this exchange may share its connection with earlier and later ones. */
+  default boolean wantsKeepAlive() {
+    return false;
+  }
+
+  /**
+   * Is called before {@link #request} if the runtime can provide the keep-alive that is wanted.
+   *
+   * @param reused whether the connection has already carried an exchange
+   */
+  default void askForKeepAlive(boolean reused) {}
+
+  /** Returns whether the response has said that the peer waits for another request. */
+  default boolean isKeptAlive() {
+    return false;
+  }
+
   /** Returns the bytes to write. It is called once connected, and may block in a delegate. */
   byte[] request();
 

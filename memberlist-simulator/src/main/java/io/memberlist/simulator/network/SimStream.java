@@ -1,14 +1,18 @@
 package io.memberlist.simulator.network;
 
 import io.memberlist.Internal;
+import io.memberlist.internal.wire.KeepAlive;
 import io.memberlist.internal.wire.NodeAddress;
 import java.util.Arrays;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A virtual TCP connection that carries one request and at most one response. Connecting takes
  * three one-way trips, and each direction of data takes one more. As on a real network, a cut shows
- * only as silence until the deadline.
+ * only as silence until the deadline. With {@link KeepAlive}, a further instance continues the
+ * connection, after a handshake of two trips.
  *
  * @hidden
  */
@@ -25,6 +29,12 @@ public final class SimStream {
   private boolean closed;
   private boolean keepOpen;
   private byte @Nullable [] keptOpenResponse;
+  private long openedAt;
+  private boolean reused;
+  private @Nullable Acceptor waiting;
+
+  /** The process that waits for a handshake on the idle connection. */
+  private record Acceptor(Executor process, BooleanSupplier exited, long until) {}
 
   SimStream(
       SimNetwork network,
@@ -37,6 +47,7 @@ public final class SimStream {
     this.to = to;
     this.peer = peer;
     this.caller = caller;
+    openedAt = network.clock().now();
   }
 
   void dial(long connectDeadline) {
@@ -143,6 +154,50 @@ public final class SimStream {
     keepOpen = true;
   }
 
+  /**
+   * Makes the accepting side wait for a handshake after its response, unless the connection is too
+   * old.
+   *
+   * @param process runs a task when the accepting process is not paused
+   */
+  public boolean keepAlive(Executor process, BooleanSupplier exited) {
+    long now = network.clock().now();
+    if (now - openedAt >= KeepAlive.MAX_AGE_NANOS) {
+      return false;
+    }
+    waiting = new Acceptor(process, exited, now + KeepAlive.RECEIVER_IDLE_NANOS);
+    return true;
+  }
+
+  /** Begins another stream on this idle connection. It is connected once the peer has answered. */
+  public void reuse(long handshakeDeadline, StreamCaller nextCaller) {
+    var next = new SimStream(network, from, to, peer, nextCaller);
+    next.openedAt = openedAt;
+    next.reused = true;
+    next.deadline(handshakeDeadline);
+    var target = peer;
+    var acceptor = waiting;
+    if (target != null && acceptor != null && !isConnectLost(target)) {
+      transmit(from.number(), target.number(), () -> next.handshake(target, acceptor));
+    }
+  }
+
+  private void handshake(NetworkEndpoint target, Acceptor acceptor) {
+    if (!arrivesAt(target)) {
+      return;
+    }
+    if (acceptor.exited.getAsBoolean() || network.clock().now() >= acceptor.until) {
+      reset(target);
+    } else {
+      acceptor.process.execute(() -> transmit(target.number(), from.number(), this::connect));
+    }
+  }
+
+  /** Returns whether an earlier stream has used the same connection. */
+  public boolean isReused() {
+    return reused;
+  }
+
   /** Closes the stream if the process that accepted it has exited. */
   void ended(NetworkEndpoint exited) {
     var answer = keptOpenResponse;
@@ -171,15 +226,22 @@ public final class SimStream {
   }
 
   private void request(NetworkEndpoint target, byte[] request) {
+    if (arrivesAt(target)) {
+      target.onStream(this, request);
+    }
+  }
+
+  /** Returns whether the dialler's bytes reach a process. Otherwise they are dropped or reset. */
+  private boolean arrivesAt(NetworkEndpoint target) {
     var rule = network.firewall(from.number(), target.number());
     if (rule != null && rule.dropsStreamData()) {
-      return;
+      return false;
     }
     if (!target.address().equals(to) || target.reach() != Reach.LISTENING) {
       reset(target);
-      return;
+      return false;
     }
-    target.onStream(this, request);
+    return true;
   }
 
   private void reset(NetworkEndpoint target) {

@@ -373,7 +373,7 @@ final class SimRuntime implements NodeRuntime {
   @Override
   public <T> CompletableFuture<T> dial(Address to, long deadline, StreamExchange<T> exchange) {
     node.gate.charge(CpuBudget.STREAM_NANOS);
-    return dialer.dial(Addresses.of(to.socketAddress()), deadline, exchange);
+    return dialer.dial(to, deadline, exchange);
   }
 
   void packet(byte[] packet, NodeAddress source) {
@@ -383,8 +383,10 @@ final class SimRuntime implements NodeRuntime {
   /** Serves a request on an incoming stream. */
   void serve(SimStream stream, byte[] request) {
     node.gate.charge(CpuBudget.STREAM_NANOS);
-    localNode.measurements().count(Metric.TCP_ACCEPT);
-    var incoming = new SimIncomingStream(stream, request, world, behaviour.pushPullNanos());
+    if (!stream.isReused()) {
+      localNode.measurements().count(Metric.TCP_ACCEPT);
+    }
+    var incoming = new SimIncomingStream(stream, request, this, world, behaviour.pushPullNanos());
     localNode.serve(incoming).whenComplete((done, e) -> incoming.close());
   }
 
