@@ -16,6 +16,7 @@ final class TcpStreams {
   private static final long MOST_BYTES = 128L << 20;
 
   private final Map<String, TcpDirection> open = new LinkedHashMap<>();
+  private final List<String> notices = new ArrayList<>();
   private long kept;
 
   /** Takes a segment; gives the directions that are complete now, or that had to make room. */
@@ -28,6 +29,12 @@ final class TcpStreams {
       direction = new TcpDirection(frame, segment, tcp, dialled(segment, tcp));
       open.put(key, direction);
     }
+    if (direction.isHandshake(segment, tcp)) {
+      noticeMissingBeginning(direction);
+      direction = direction.next(frame, tcp);
+      take(key, done);
+      open.put(key, direction);
+    }
     kept += direction.add(frame, segment, tcp);
     if (tcp.rst()) {
       take(key, done);
@@ -37,6 +44,22 @@ final class TcpStreams {
     }
     makeRoom(done);
     return done;
+  }
+
+  private void noticeMissingBeginning(TcpDirection direction) {
+    var opposite = open.get(direction.to() + ">" + direction.from());
+    if (direction.lacksBeginning() && (opposite == null || opposite.lacksBeginning())) {
+      notices.add(
+          "the capture begins in the middle of a reused connection between %s and %s, which is shown from its first whole message"
+              .formatted(direction.from(), direction.to()));
+    }
+  }
+
+  /** Removes and returns what the user should know about the segments so far. */
+  List<String> takeNotices() {
+    var taken = List.copyOf(notices);
+    notices.clear();
+    return taken;
   }
 
   /** Without a SYN in the capture, whoever spoke first is taken for the one who dialled. */

@@ -199,7 +199,7 @@ class TcpCaptureTest {
     var early = new java.util.ArrayList<TcpDirection>();
     for (int i = 0; i < 70_000; i++) {
       var tcp = new Segment.Tcp(1, false, true, false, false);
-      var segment = new Segment(tcp, "a:" + i, "b:1", i, 1, new byte[] {1}, 0);
+      var segment = new Segment(tcp, "a:" + i, "b:1", i, 1, new byte[] {2}, 0);
       early.addAll(
           streams.add(
               new CapturedFrame(i, java.time.Instant.EPOCH, 1, new byte[0], 0), segment, tcp));
