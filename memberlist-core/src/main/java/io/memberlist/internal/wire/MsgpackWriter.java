@@ -115,7 +115,9 @@ final class MsgpackWriter {
 
   private void ensureCapacity(int more) {
     if (more > buffer.length - length) {
-      buffer = Arrays.copyOf(buffer, Math.max(Math.addExact(length, more), 2 * buffer.length));
+      // Without room for the fields that follow a large value, they would double the buffer.
+      int wanted = Math.addExact(length + INITIAL_CAPACITY, more);
+      buffer = Arrays.copyOf(buffer, Math.max(wanted, 2 * buffer.length));
     }
   }
 }
