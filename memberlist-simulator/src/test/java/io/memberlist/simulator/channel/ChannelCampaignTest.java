@@ -6,15 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
 import io.memberlist.channel.Gap.Cause;
+import io.memberlist.metrics.Metric;
+import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.SimulationFailure;
 import io.memberlist.simulator.campaign.ApplicationCampaign;
 import io.memberlist.simulator.campaign.Fault;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,14 +81,26 @@ class ChannelCampaignTest {
         seed, MAX_NODES, null, ALL_FAULTS, cluster -> new Publishers(cluster, false, plantedFault));
   }
 
+  private static Publishers withWaitingPublisher(long seed, boolean calm, Set<Fault> faults) {
+    Function<SimCluster, Publishers> publishers =
+        cluster -> new Publishers(cluster, calm, UnaryOperator.identity()).withWaitingPublisher();
+    return calm
+        ? ApplicationCampaign.run(seed, MAX_NODES, faults, publishers)
+        : ApplicationCampaign.run(seed, MAX_NODES, null, faults, publishers);
+  }
+
   /** Runs all seeds even if one fails, to show how common a fault is. */
   private static void runStormy(long firstSeed, int count) {
     var gaps = new TreeMap<Cause, Integer>();
     var failures = new ArrayList<SimulationFailure>();
     long deliveries = 0;
+    long reused = 0;
+    long opened = 0;
     for (long seed = firstSeed; seed < firstSeed + count; seed++) {
       try {
-        var run = stormy(seed, UnaryOperator.identity());
+        var run = withWaitingPublisher(seed, false, ALL_FAULTS);
+        reused += run.count(Metric.CHANNEL_CONNECTIONS_REUSED);
+        opened += run.count(Metric.TCP_ACCEPT);
         deliveries += run.deliveries();
         run.gaps().forEach(gap -> gaps.merge(gap.cause(), 1, Integer::sum));
       } catch (SimulationFailure e) {
@@ -92,9 +108,11 @@ class ChannelCampaignTest {
       }
     }
     System.out.println(count + " campaigns: " + deliveries + " deliveries, gaps " + gaps);
+    System.out.println(reused + " streams reused a connection, and " + opened + " opened one");
     failures.forEach(Throwable::printStackTrace);
     assertThat(failures).isEmpty();
     assertThat(deliveries).isPositive();
+    assertThat(reused).as("streams on reused connections").isGreaterThan(opened / 4);
     assertThat(gaps).doesNotContainKey(Cause.NOT_OPEN);
   }
 
@@ -126,8 +144,11 @@ class ChannelCampaignTest {
   @Test
   void calmRunsAndRollingRestartsHaveNoGap() {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + Integer.getInteger("campaigns", 1); seed++) {
-      assertNoGap(seed, Set.of());
-      assertNoGap(seed, Set.of(Fault.ROLLING_RESTART));
+      for (var faults : List.of(Set.<Fault>of(), Set.of(Fault.ROLLING_RESTART))) {
+        assertThat(withWaitingPublisher(seed, true, faults).gaps())
+            .as("seed %d with %s", seed, faults)
+            .isEmpty();
+      }
     }
   }
 
@@ -136,10 +157,7 @@ class ChannelCampaignTest {
   @ParameterizedTest
   @ValueSource(longs = {339, 540})
   void aReturnAfterAPartlyForgottenLeaveCausesNoGap(long seed) {
-    assertNoGap(seed, Set.of(Fault.ROLLING_RESTART));
-  }
-
-  private static void assertNoGap(long seed, Set<Fault> faults) {
+    var faults = Set.of(Fault.ROLLING_RESTART);
     var run =
         ApplicationCampaign.run(
             seed,

@@ -8,6 +8,7 @@ import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
 import io.memberlist.channel.Refusal;
+import io.memberlist.metrics.Metric;
 import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.campaign.Instance;
 import io.memberlist.simulator.campaign.Scenario;
@@ -15,9 +16,10 @@ import io.memberlist.simulator.node.SimNode;
 import io.memberlist.simulator.time.SimRandom;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -25,7 +27,7 @@ import java.util.function.UnaryOperator;
 /**
  * Applications that publish on two channels, each process at a pace of its own: to all, to an
  * audience, to some and to one; single messages, bursts and large messages. Their handlers throw
- * now and then.
+ * now and then. {@link #withWaitingPublisher} adds the load under which connections are reused.
  */
 final class Publishers implements Scenario {
 
@@ -33,6 +35,10 @@ final class Publishers implements Scenario {
   private static final int[] BACKLOGS = {64 << 10, 1 << 20, 32 << 20};
   private static final int[] MAX_PAUSE_MILLIS = {300, 3_000, 20_000, 200_000};
   private static final int GROUPS = 2;
+  private static final int SERIES_LENGTH = 40;
+
+  /** The first pace skips the interval between batches, and the last lets connections expire. */
+  private static final int[] SERIES_PAUSE_MILLIS = {1, 1, 100, 200, 400};
 
   private record Outlet(Ledger ledger, Channel channel, List<Audience> groups) {}
 
@@ -42,7 +48,7 @@ final class Publishers implements Scenario {
   private final UnaryOperator<ChannelHandler> plantedFault;
   private final int backlogBytes;
   private final List<Ledger> ledgers;
-  private final Map<Instance, List<Outlet>> outlets = new HashMap<>();
+  private final Map<Instance, List<Outlet>> outlets = new LinkedHashMap<>();
   private boolean publishing = true;
   private boolean faultsEnded;
 
@@ -194,6 +200,64 @@ final class Publishers implements Scenario {
     }
   }
 
+  /**
+   * Lets one process after another send a series of large messages, each when the previous one is
+   * confirmed. A series is nearly always under way, so faults strike connections that are in use.
+   */
+  Publishers withWaitingPublisher() {
+    scheduleSeries();
+    return this;
+  }
+
+  private void scheduleSeries() {
+    cluster.clock().after(Duration.ofMillis(500), this::beginSeries);
+  }
+
+  private void beginSeries() {
+    var running = outlets.keySet().stream().filter(Instance::running).toList();
+    if (running.isEmpty()) {
+      scheduleSeries();
+      return;
+    }
+    var instance = running.get(random.nextInt(running.size()));
+    var outlet = outlets.get(instance).get(random.nextInt(CHANNELS.size()));
+    int pause = SERIES_PAUSE_MILLIS[random.nextInt(SERIES_PAUSE_MILLIS.length)];
+    continueSeries(instance, outlet, target(instance.machine(), outlet), pause, SERIES_LENGTH);
+  }
+
+  private void continueSeries(
+      Instance instance, Outlet outlet, Target target, int pauseMillis, int left) {
+    if (!publishing) {
+      return;
+    }
+    if (left == 0 || instance.exited() || instance.stalled() || !outlet.channel.isRunning()) {
+      scheduleSeries();
+      return;
+    }
+    // What an absent member has left unconfirmed must not hold up the series.
+    long before = outlet.channel.backlog();
+    long patience = cluster.clock().now() + Duration.ofMillis(50).toNanos();
+    target.send.accept(outlet.ledger.message(instance.machine(), target.includes, 9_000));
+    poll(
+        Duration.ofNanos(random.between(pauseMillis * 500_000L, pauseMillis * 1_000_000L)),
+        () -> outlet.channel.backlog() <= before || cluster.clock().now() >= patience,
+        () -> continueSeries(instance, outlet, target, pauseMillis, left - 1));
+  }
+
+  private void poll(Duration period, BooleanSupplier condition, Runnable then) {
+    cluster
+        .clock()
+        .after(
+            period,
+            () -> {
+              if (condition.getAsBoolean()) {
+                then.run();
+              } else {
+                poll(period, condition, then);
+              }
+            });
+  }
+
   private record Target(Predicate<SimNode> includes, Consumer<byte[]> send) {}
 
   private Target target(SimNode from, Outlet outlet) {
@@ -232,6 +296,13 @@ final class Publishers implements Scenario {
     // The gap of a resting link takes a minute if its sender is no longer in the member table.
     cluster.run(Duration.ofSeconds(65));
     ledgers.forEach(ledger -> ledger.checkAtEnd(calm));
+  }
+
+  /** Returns the sum of a counter over all processes. */
+  long count(Metric metric) {
+    return outlets.keySet().stream()
+        .mapToLong(instance -> instance.memberlist().statistics().get(metric))
+        .sum();
   }
 
   long deliveries() {
