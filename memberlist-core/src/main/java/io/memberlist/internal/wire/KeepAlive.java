@@ -6,7 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import java.util.Arrays;
 
 /**
- * How two nodes agree to use one TCP connection for several batches of a channel (§8.8).
+ * How two nodes agree to use one TCP connection for several batches of a channel (§8.9).
  *
  * <ol>
  *   <li>The sender asks in the ping of each batch, and the receiver agrees in the ack. Either may
