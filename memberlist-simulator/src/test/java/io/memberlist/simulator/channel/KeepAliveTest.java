@@ -122,12 +122,25 @@ class KeepAliveTest {
   @Test
   void receiversBeyondTheLimitOfIdleConnectionsGetNewOnes() {
     cluster = ChannelCluster.of(1 + 36);
-    sendEvery(100, 5);
+    sendToEachInTurn(5);
     long before = reused();
+    long declinedBefore = declined();
 
-    sendEvery(100, 10);
+    sendToEachInTurn(10);
 
-    assertThat(reused() - before).isBetween(10L * 28, 10L * 32);
+    assertThat(reused() - before).isEqualTo(10 * 32);
+    assertThat(declined() - declinedBefore).isEqualTo(10 * 4);
+  }
+
+  private void sendToEachInTurn(int rounds) {
+    var sim = cluster.sim;
+    for (int round = 0; round < rounds; round++) {
+      for (var to : sim.nodes().subList(1, sim.size())) {
+        var message = cluster.ledger.message(sim.node(0), node -> node == to, LARGE);
+        cluster.publisher().send(to.name(), message);
+        sim.run(ofMillis(4));
+      }
+    }
   }
 
   @Test
