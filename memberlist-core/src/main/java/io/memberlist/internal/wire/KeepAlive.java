@@ -40,7 +40,7 @@ public final class KeepAlive {
 
   private KeepAlive() {}
 
-  /** Clears the top bit of the sequence number, which a peer without keep-alive only echoes. */
+  /** Makes the sequence number positive, and never a reserved one. Other programs only echo it. */
   public static Ping ask(Ping ping) {
     return new Ping(
         ping.seqNo() >>> 1, ping.node(), ping.source(), ping.sourceNode(), ping.frame());
