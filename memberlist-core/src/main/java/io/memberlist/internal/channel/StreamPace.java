@@ -26,6 +26,7 @@ final class StreamPace {
 
   private int batchBytes = FIRST_BATCH_BYTES;
   private long connectNanos;
+  private long lowConnectNanos = MAX_EXPECTED_NANOS;
 
   /**
    * The estimated time to deliver {@link #batchBytes} over one TCP stream. Like {@link
@@ -37,6 +38,11 @@ final class StreamPace {
     return batchBytes;
   }
 
+  /** Returns a lower estimate of the time to connect, which falls at once and rises slowly. */
+  long lowConnectNanos() {
+    return lowConnectNanos;
+  }
+
   /** Returns how long to wait after a TCP stream's start before its bytes are also sent by UDP. */
   long headStart(boolean connected) {
     long expected = connected ? batchNanos : connectNanos;
@@ -45,6 +51,7 @@ final class StreamPace {
 
   void succeeded(int bytes, long nanosToConnect, long nanos) {
     connectNanos = Math.max(nanosToConnect, (connectNanos + nanosToConnect) / 2);
+    lowConnectNanos = Math.min(nanosToConnect, (7 * lowConnectNanos + nanosToConnect) / 8);
     long mostForAFullBatch = nanos * Math.max(1, batchBytes / Math.max(1, bytes));
     batchNanos = Math.max(nanos, (batchNanos + Math.min(batchNanos, mostForAFullBatch)) / 2);
     if (bytes < batchBytes) {

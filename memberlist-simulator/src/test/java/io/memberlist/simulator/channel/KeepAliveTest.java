@@ -77,6 +77,26 @@ class KeepAliveTest {
   }
 
   @Test
+  void aDistantPeerGetsAConnectionForEachBatch() {
+    cluster.sim.network().distance(0, 1, ofMillis(25));
+
+    sendConfirmed(20);
+
+    assertThat(reused() + declined()).isZero();
+  }
+
+  @Test
+  void aLinkThatSlowsDownKeepsItsConnection() {
+    sendConfirmed(10);
+    long before = reused();
+    cluster.sim.network().distance(0, 1, ofMillis(10));
+
+    sendConfirmed(20);
+
+    assertThat(reused() - before).isEqualTo(20);
+  }
+
+  @Test
   void anExpiredConnectionIsReplacedWithoutABackOff() {
     sendConfirmed(10);
     cluster.sim.run(ofSeconds(1));
