@@ -192,6 +192,7 @@ class HolderScenariosTest extends Scene {
     b.send(new Answer(b.heardRuns.get(0), true));
     a.finish();
 
+    // 11 and 12 came while 10 was running, so they are left out without a report.
     assertThat(ran).containsExactly("a 10", "a 100");
     assertSkips();
   }
