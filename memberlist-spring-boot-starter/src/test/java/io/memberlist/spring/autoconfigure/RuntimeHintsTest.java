@@ -12,6 +12,7 @@ import io.memberlist.spring.internal.cache.Intercepted;
 import io.memberlist.spring.test.AotBuild;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.aot.hint.MemberCategory;
@@ -144,17 +145,19 @@ class RuntimeHintsTest {
   }
 
   @Test
-  void processingStartsNoThreadAndNoNode() {
-    var before = threads();
+  void processingStartsNoThreadAndNoNode() throws Exception {
+    // A thread inherits its creator's group, which sets it apart from those that the nodes of other
+    // tests start meanwhile.
+    var group = new ThreadGroup("processing");
+    var processing =
+        new FutureTask<>(() -> AotBuild.of(folder, List.of(), MemberlistAutoConfiguration.class));
 
-    AotBuild.of(folder, List.of(), MemberlistAutoConfiguration.class);
+    new Thread(group, processing).start();
+    processing.get();
 
-    assertThat(threads()).isSubsetOf(before);
-  }
-
-  private static List<Thread> threads() {
-    return Thread.getAllStackTraces().keySet().stream()
-        .filter(thread -> thread.getName().startsWith("memberlist-"))
-        .toList();
+    assertThat(Thread.getAllStackTraces().keySet())
+        .filteredOn(thread -> group.parentOf(thread.getThreadGroup()))
+        .extracting(Thread::getName)
+        .noneMatch(name -> name.startsWith("memberlist-"));
   }
 }
