@@ -10,7 +10,7 @@ class UpgradeTest {
 
   @Test
   void aRolloutWithSurgeFromTheLastReleaseLosesNothing() throws Exception {
-    assertNothingIsLost("dbf48f86");
+    assertNothingIsLost("aaffdd91");
   }
 
   /** That release needs a list of caches, and does not keep Hibernate's cache fresh. */
