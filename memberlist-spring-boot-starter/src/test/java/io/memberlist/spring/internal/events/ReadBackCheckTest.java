@@ -127,6 +127,27 @@ class ReadBackCheckTest {
         .doesNotContain("Make it a record");
   }
 
+  @ClusterEvent("forgetful")
+  public static class Forgetful {
+    public String name = "ada";
+    String token;
+  }
+
+  /** The advice must not be {@code transient}, because Jackson sends such a field by its getter. */
+  @Test
+  void aLostFieldThatShouldStayLocalIsToldToUseJsonIgnore(CapturedOutput output) {
+    var event = new Forgetful();
+    event.token = "secret";
+
+    publish(event);
+
+    assertThat(warnings(output))
+        .singleElement()
+        .asString()
+        .contains("no value for Forgetful.token", "@JsonIgnore")
+        .doesNotContain("transient");
+  }
+
   @Test
   void valuesThatArriveAlikeAreNoReasonToWarn(CapturedOutput output) {
     var time = ZonedDateTime.parse("2026-03-01T10:15:04+01:00[Europe/Paris]");
