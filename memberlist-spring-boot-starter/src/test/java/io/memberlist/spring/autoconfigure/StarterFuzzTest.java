@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.aop.framework.ProxyFactory;
@@ -91,7 +92,7 @@ public class StarterFuzzTest {
       void read(byte[] input) throws Exception {
         for (var path : List.of("keys", "tags/colour", "join")) {
           var request = post("/actuator/memberlist/" + path).contentType("application/json");
-          var answer = Running.WEB.perform(request.content(input)).andReturn().getResponse();
+          var answer = web().perform(request.content(input)).andReturn().getResponse();
           assertThat(answer.getStatus()).as(answer.getContentAsString()).isIn(200, 400, 409);
         }
       }
@@ -165,16 +166,30 @@ public class StarterFuzzTest {
     }
   }
 
-  /** Started when a request is to be sent; it ends with the process. */
-  private static final class Running {
-    static final TestApplication APPLICATION =
-        TestApplication.startLean(
-            List.of(JoinsNobody.class),
-            "management.endpoint.memberlist.access=unrestricted",
-            "spring.docker.compose.enabled=false",
-            "logging.level.org.springframework.web=error");
-    static final MockMvc WEB =
-        MockMvcBuilders.webAppContextSetup((WebApplicationContext) APPLICATION.context()).build();
+  private static TestApplication application;
+  private static MockMvc web;
+
+  /** Starts the application for the first request, because Jazzer calls no method of JUnit's. */
+  private static MockMvc web() {
+    if (application == null) {
+      application =
+          TestApplication.startLean(
+              List.of(JoinsNobody.class),
+              "management.endpoint.memberlist.access=unrestricted",
+              "spring.docker.compose.enabled=false",
+              "logging.level.org.springframework.web=error");
+      web =
+          MockMvcBuilders.webAppContextSetup((WebApplicationContext) application.context()).build();
+    }
+    return web;
+  }
+
+  @AfterAll
+  static void stopTheApplication() {
+    if (application != null) {
+      application.close();
+      application = null;
+    }
   }
 
   @ParameterizedTest
