@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Memberlist;
+import io.memberlist.Node;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.cluster.CacheEvictions;
 import io.memberlist.spring.cluster.ClusterEvent;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -109,9 +111,17 @@ class ReadmeTableTest {
         var two = start(firstYaml(), Tenants.class, List.of("--memberlist.name=two"))) {
       Recipe.join(one, two);
 
+      var first = one.getBean(Tenants.class);
+      var second = two.getBean(Tenants.class);
+
+      // Two instances that are alone also differ for a moment, but never name the same owner.
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(() -> one.getBean(Tenants.class).call() ^ two.getBean(Tenants.class).call());
+          .untilAsserted(
+              () -> {
+                assertThat(first.owner()).isPresent().isEqualTo(second.owner());
+                assertThat(first.call()).isNotEqualTo(second.call());
+              });
     }
   }
 
@@ -251,6 +261,10 @@ class ReadmeTableTest {
     public Boolean call() {
       var tenant = "acme";
       return ownership.isMine(tenant);
+    }
+
+    Optional<String> owner() {
+      return ownership.ownerOf("acme").map(Node::name);
     }
   }
 
