@@ -2,11 +2,13 @@ package io.memberlist.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.springframework.test.util.ReflectionTestUtils.setField;
 
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.cluster.OwnershipChangedEvent;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -166,6 +168,23 @@ class TenantConsumersTest {
     }
 
     assertThat(broker.consumers).containsExactly("acme");
+  }
+
+  @Test
+  void theConsumerOfARemovedTenantStops() {
+    try (var instance = start("a")) {
+      awaitAllTenants(instance);
+      var worker = instance.context().getBean(TenantConsumers.class);
+
+      synchronized (worker) {
+        // The example's list is fixed, so this leaves behind what a former tenant would.
+        consumers(instance).add("hooli");
+        setField(worker, "running", new HashSet<>(consumers(instance)));
+        worker.update();
+      }
+
+      assertThat(consumers(instance)).containsExactlyInAnyOrderElementsOf(TENANTS);
+    }
   }
 
   @Test
