@@ -13,13 +13,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Probes over sockets; exact times are shown in virtual time, see {@code core.ProbeTest}. */
+/** Probes over real sockets. The tests in {@code internal.core} check their exact times. */
 @Tag("long")
 class ProbeSocketsTest {
 
@@ -41,8 +41,15 @@ class ProbeSocketsTest {
   }
 
   private RawMember member(Memberlist node, String name, byte[] versions) throws IOException {
+    return member(node, name, versions, member -> {});
+  }
+
+  /** Sets the member up before it is introduced, because the first probe may follow at once. */
+  private RawMember member(Memberlist node, String name, byte[] versions, Consumer<RawMember> setUp)
+      throws IOException {
     var member = new RawMember(name);
     members.add(member);
+    setUp.accept(member);
     member.introduce(node, versions);
     return member;
   }
@@ -58,8 +65,20 @@ class ProbeSocketsTest {
     Nodes.eventually(() -> node.node(name).orElseThrow().state() == state);
   }
 
-  private static long asked(RawMember... relays) {
-    return Stream.of(relays).mapToLong(relay -> relay.heard(IndirectPing.class).size()).sum();
+  /** Counts only the requests of the target's first probe, because further probes keep coming. */
+  private static void assertEachIsAskedOnceToPing(RawMember target, RawMember... relays) {
+    Nodes.eventually(() -> !target.heard(Ping.class).isEmpty());
+    int seqNo = target.heard(Ping.class).get(0).seqNo();
+    for (var relay : relays) {
+      Nodes.eventually(() -> !requests(relay, seqNo).isEmpty());
+      assertThat(requests(relay, seqNo))
+          .extracting(IndirectPing::node)
+          .containsExactly(target.name);
+    }
+  }
+
+  private static List<IndirectPing> requests(RawMember relay, int seqNo) {
+    return relay.heard(IndirectPing.class).stream().filter(ping -> ping.seqNo() == seqNo).toList();
   }
 
   @Test
@@ -80,14 +99,12 @@ class ProbeSocketsTest {
     var m1 = prober();
     var m2 = member(m1, "m2", RawMember.NEWEST);
     var m3 = member(m1, "m3", RawMember.NEWEST);
-    var m4 = member(m1, "m4", RawMember.NEWEST);
-    m4.acks = false;
+    var m4 = member(m1, "m4", RawMember.NEWEST, member -> member.acks = false);
 
     becomes(m1, "m4", NodeState.SUSPECT);
 
-    assertThat(asked(m2, m3)).isEqualTo(2);
-    assertThat(m2.heard(IndirectPing.class).get(0).node()).isEqualTo("m4");
     assertThat(m1.healthScore()).isZero();
+    assertEachIsAskedOnceToPing(m4, m2, m3);
   }
 
   @Test
@@ -120,12 +137,11 @@ class ProbeSocketsTest {
     var m2 = relay(m1, "m2", RawMember.NEWEST);
     var m3 = relay(m1, "m3", RawMember.NEWEST);
     m3.nacks = false;
-    var m4 = member(m1, "m4", RawMember.NEWEST);
-    m4.acks = false;
+    var m4 = member(m1, "m4", RawMember.NEWEST, member -> member.acks = false);
 
     Nodes.eventually(() -> m1.healthScore() == 1);
     assertThat(m1.node("m4").orElseThrow().state()).isEqualTo(NodeState.SUSPECT);
-    assertThat(asked(m2, m3)).isEqualTo(2);
+    assertEachIsAskedOnceToPing(m4, m2, m3);
 
     m2.release();
     m3.release();
@@ -134,9 +150,7 @@ class ProbeSocketsTest {
 
   /** Does not answer its own probe before a test has seen what the one before did. */
   private RawMember relay(Memberlist node, String name, byte[] versions) throws IOException {
-    var relay = member(node, name, versions);
-    relay.holdsAcksAfterRequest = true;
-    return relay;
+    return member(node, name, versions, relay -> relay.holdsAcksAfterRequest = true);
   }
 
   @Test
@@ -144,13 +158,12 @@ class ProbeSocketsTest {
     var m1 = prober();
     var m2 = relay(m1, "m2", OLD);
     var m3 = relay(m1, "m3", OLD);
-    var m4 = member(m1, "m4", OLD);
-    m4.acks = false;
+    var m4 = member(m1, "m4", OLD, member -> member.acks = false);
 
     Nodes.eventually(() -> m1.healthScore() == 1);
 
     assertThat(m1.node("m4").orElseThrow().state()).isEqualTo(NodeState.SUSPECT);
-    assertThat(asked(m2, m3)).isPositive();
+    assertEachIsAskedOnceToPing(m4, m2, m3);
     assertThat(m2.heard(IndirectPing.class)).noneMatch(IndirectPing::nack);
     assertThat(m3.heard(IndirectPing.class)).noneMatch(IndirectPing::nack);
   }
@@ -159,13 +172,19 @@ class ProbeSocketsTest {
   void aNodeThatAnswersAStreamStaysAliveUntilThatIsClosedAsWell() throws IOException {
     var m1 = prober();
     var m2 = member(m1, "m2", RawMember.NEWEST);
-    var m4 = member(m1, "m4", RawMember.NEWEST);
-    m4.streamAcks = true;
-    m4.acks = false;
+    var m4 =
+        member(
+            m1,
+            "m4",
+            RawMember.NEWEST,
+            member -> {
+              member.acks = false;
+              member.streamAcks = true;
+            });
 
     Nodes.eventually(() -> m4.heard(Ping.class).size() >= 2);
     assertThat(m1.node("m4").orElseThrow().state()).isEqualTo(NodeState.ALIVE);
-    assertThat(asked(m2)).isPositive();
+    assertEachIsAskedOnceToPing(m4, m2);
 
     m4.streamAcks = false;
     becomes(m1, "m4", NodeState.SUSPECT);
