@@ -74,6 +74,16 @@ class RateLimitedLogTest {
   }
 
   @Test
+  void aLineThatIsEscapedAlreadyIsLimitedButNotCut() {
+    var line = "x".repeat(1_000);
+
+    log.logEscaped(LogEvent.Level.WARN, line);
+    log.logEscaped(LogEvent.Level.WARN, line);
+
+    assertThat(texts()).containsExactly(line);
+  }
+
+  @Test
   void linesOfOneSubjectAreRepeats() {
     log.logWithKey("peer", LogEvent.Level.WARN, "from port 1");
     log.logWithKey("peer", LogEvent.Level.WARN, "from port 2");
