@@ -193,7 +193,8 @@ class RunNowTest {
       var refusal = failureOf(coordinator(caller).runNow("plain"));
 
       assertThat(refusal.reason()).isEqualTo(RunNowException.Reason.NOT_TRUSTED);
-      assertThat(refusal).hasMessageContainingAll("memberlist.secret-key", "trusted-network");
+      assertThat(refusal)
+          .hasMessageContainingAll("memberlist.secret-key", "trusted-network", "three restarts");
       assertThat(output).containsPattern("WARN.*" + Pattern.quote(refusal.getMessage()));
       assertThat(jobs(open).runs("plain")).hasValue(0);
       assertThat(coordinator(open).runNow("plain").join().instance()).isEqualTo("worker");

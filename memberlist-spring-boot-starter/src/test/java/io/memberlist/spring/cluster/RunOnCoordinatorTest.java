@@ -222,6 +222,17 @@ class RunOnCoordinatorTest {
   }
 
   @Test
+  void theAdviceToAddTagsToADelegateWarnsOfARollingRestart(CapturedOutput output) {
+    runner
+        .withUserConfiguration(OwnMetadata.class)
+        .run(context -> await().until(() -> output.getAll().contains("has no application name")));
+
+    assertThat(output.getAll().lines().filter(line -> line.contains("Tags.encode(")))
+        .hasSize(2)
+        .allMatch(line -> line.contains("Stop all instances") && line.contains("every job twice"));
+  }
+
+  @Test
   void whatNothingSwitchesOnIsSaidOnce(CapturedOutput output) {
     new ApplicationContextRunner()
         .withConfiguration(

@@ -23,7 +23,8 @@ class KeyRequirementTest {
   void startFailsWithoutAKeyAndWithAnEmptyKeyring() {
     assertThatThrownBy(this::check)
         .hasMessageStartingWith("The memberlist configuration is not valid: memberlist.secret-key")
-        .hasMessageContainingAll("could call methods", "no key", "memberlist.trusted-network=true");
+        .hasMessageContainingAll("could call methods", "no key", "memberlist.trusted-network=true")
+        .hasMessageContaining("one rolling restart splits a running cluster");
     config.keyring(Keyring.empty());
     assertThatThrownBy(this::check).hasMessageContaining("no key");
   }

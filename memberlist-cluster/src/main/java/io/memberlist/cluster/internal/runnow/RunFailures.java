@@ -28,7 +28,9 @@ public final class RunFailures {
               "The job '%s' is on %s, which starts no job for another instance, because anybody who"
                   + " reaches its gossip port could ask. Give all instances a memberlist.secret-key"
                   + " and leave memberlist.gossip-verify-incoming on, or set"
-                  + " memberlist.trusted-network=true if only members can reach the port";
+                  + " memberlist.trusted-network=true if only members can reach the port. Adding a"
+                  + " key in one rolling restart splits the cluster, so stop all instances, or"
+                  + " switch encryption on in three restarts";
           case TOO_OLD ->
               "The job '%s' is on %s, whose version is too old to start a job on demand. Finish the"
                   + " upgrade";

@@ -111,13 +111,17 @@ public final class KeyRequirement {
     if (hasKey && node.config().gossipVerifyIncoming()) {
       return null;
     }
-    return "whoever reaches the gossip port could %s, because %s, or set %s=true if only members can reach the port"
+    return "whoever reaches the gossip port could %s, because %s, or set %s=true if only members can reach the port%s"
         .formatted(
             risk,
             hasKey
                 ? "unencrypted messages are accepted. Set memberlist.gossip-verify-incoming=true"
                 : "the node has no key. Create one with 'openssl rand -base64 32' and give it"
                     + " to all instances as memberlist.secret-key",
-            WAIVER);
+            WAIVER,
+            hasKey
+                ? ""
+                : ". Adding a key in one rolling restart splits a running cluster, so stop all"
+                    + " instances, or switch encryption on in three restarts");
   }
 }

@@ -56,7 +56,9 @@ public final class TaggedInstances implements Roster {
       log.warn(
           "This node's metadata has no application name, so all members without one are treated as"
               + " the same application, and the first by name is the coordinator ({}). A Delegate"
-              + " bean that supplies metadata can add the name with Tags.encode(nodeTags.all())",
+              + " bean that supplies metadata can add the name with Tags.encode(nodeTags.all())."
+              + " Stop all instances for that change, because a rolling restart would run every job"
+              + " twice",
           local.name());
     }
   }

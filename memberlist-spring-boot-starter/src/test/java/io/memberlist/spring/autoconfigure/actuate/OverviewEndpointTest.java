@@ -130,6 +130,9 @@ class OverviewEndpointTest {
             .containsSubsequence("sockjs", "scheduled", "broker", "encryption", "application-name")
             .doesNotContain("sessions");
         assertThat(log).contains("every instance: Work.everywhere.");
+        assertThat(log.getAll())
+            .containsPattern("same memberlist.secret-key.*three restarts")
+            .containsPattern("Set spring.application.name.*Stop all instances");
         assertThat(b.context().getBean(Overview.class).advice()).isEmpty();
 
         a.get("/login");
