@@ -35,6 +35,17 @@ class StartLogTest {
     assertThat(output).doesNotContain("the leave may be cut off");
   }
 
+  /** Spring Boot accepts an empty value, as from {@code ${GRACE:}}, and keeps its default. */
+  @Test
+  void anEmptyShutdownTimeoutMeansSpringBootsDefault(CapturedOutput output) {
+    runner()
+        .withPropertyValues(
+            "memberlist.leave.timeout=30s", "spring.lifecycle.timeout-per-shutdown-phase=")
+        .run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(output).contains("spring.lifecycle.timeout-per-shutdown-phase (30s)");
+  }
+
   @Test
   void theStartSaysWhatProtectsTheCluster(CapturedOutput output) {
     runner().run(context -> assertThat(context).hasNotFailed());
