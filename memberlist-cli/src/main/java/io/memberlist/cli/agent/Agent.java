@@ -98,8 +98,14 @@ final class Agent {
       events.emit("joined", fields.put("error", why), "nobody: " + AgentText.plain(why));
     } catch (MemberlistException | IllegalStateException | IllegalArgumentException e) {
       var text = String.valueOf(e.getMessage());
-      events.emit("joined", Json.object().put("n", 0).put("error", text), AgentText.plain(text));
+      var fields = Json.object().put("n", 0).put("error", text);
+      events.emit("joined", fields, AgentText.plain(withOptionNames(text)));
     }
+  }
+
+  /** Turns a remedy such as "bindAddr (memberlist.bind-addr)" into the option, "--bind". */
+  private static String withOptionNames(String message) {
+    return NodeOptions.named(message.replaceAll(" \\(memberlist\\.(bind|advertise)-\\w+\\)", ""));
   }
 
   Memberlist memberlist() {

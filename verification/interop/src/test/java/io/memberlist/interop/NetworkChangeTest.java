@@ -92,6 +92,23 @@ class NetworkChangeTest {
     awaitLog(b, "-Djava.net.preferIPv4Stack=true keeps IPv6 addresses from being used");
   }
 
+  @Test
+  void anAgentOnLoopbackNamesItsOptionInTextAndKeepsItsJson() {
+    machines.ip("b", "addr add 10.9.0.2/24 dev eth0");
+
+    try (var text = new ExternalProcess("agent", machines.agentCommand("b", "--join=10.9.0.1"));
+        var json = new AgentProcess(machines.agentCommand("b", "--join=10.9.0.1", "--json"))) {
+      Await.until("the join fails", () -> text.log().contains("that they can reach"));
+      var joined = json.await("joined", Await.LIMIT, each -> AgentProcess.isEvent(each, "joined"));
+
+      assertThat(text.log())
+          .contains("change --bind from 127.0.0.1 to 0.0.0.0")
+          .doesNotContain("memberlist.bind-addr");
+      assertThat(joined.get("error").asString())
+          .contains("change bindAddr (memberlist.bind-addr) from 127.0.0.1 to 0.0.0.0");
+    }
+  }
+
   private static void awaitLog(AgentProcess node, String text) {
     node.await(
         "log: " + text,

@@ -63,6 +63,17 @@ final class TwoMachines implements AutoCloseable {
     return agent;
   }
 
+  /** Returns the command line of an agent on a machine, with no options but the given ones. */
+  List<String> agentCommand(String machine, String... options) {
+    return Stream.of(
+            List.of("ip", "netns", "exec", prefix + machine),
+            Programs.commandLine(Kind.AGENT),
+            List.of("agent"),
+            List.of(options))
+        .flatMap(List::stream)
+        .toList();
+  }
+
   @Override
   public void close() {
     agents.forEach(AgentProcess::close);
