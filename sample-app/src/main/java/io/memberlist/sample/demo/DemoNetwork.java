@@ -47,7 +47,7 @@ final class DemoNetwork {
    * @param known by port, since when
    * @return its port; 0 if it heard of it in another way
    */
-  int teller(int port, long nanos, Map<Integer, Long> known) {
+  int gossipSender(int port, long nanos, Map<Integer, Long> known) {
     var packets = arrivals.getOrDefault(port, new ArrayDeque<>());
     synchronized (packets) {
       for (var last = packets.descendingIterator(); last.hasNext(); ) {

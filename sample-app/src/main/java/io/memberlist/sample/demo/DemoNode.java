@@ -33,10 +33,10 @@ final class DemoNode {
     }
   }
 
-  private final IntFunction<Memberlist> maker;
+  private final IntFunction<Memberlist> nodeFactory;
   private volatile Memberlist memberlist;
-  private final Function<Memberlist, DemoShare> sharer;
-  private volatile DemoShare share;
+  private final Function<Memberlist, NodeServices> servicesFactory;
+  private volatile NodeServices services;
   private final DemoLink link;
   private final DemoDelegate delegate;
   private volatile Status status = Status.RUNNING;
@@ -45,18 +45,18 @@ final class DemoNode {
   /**
    * A node that does not run yet.
    *
-   * @param maker makes the node for a port, 0 for any free one
-   * @param sharer makes a node an instance of the application, which is not ready yet
+   * @param nodeFactory makes the node for a port, 0 for any free one
+   * @param servicesFactory makes a node an instance of the application, which is not ready yet
    */
   DemoNode(
-      IntFunction<Memberlist> maker,
-      Function<Memberlist, DemoShare> sharer,
+      IntFunction<Memberlist> nodeFactory,
+      Function<Memberlist, NodeServices> servicesFactory,
       DemoLink link,
       DemoDelegate delegate) {
-    this.maker = maker;
-    memberlist = maker.apply(0);
-    this.sharer = sharer;
-    share = sharer.apply(memberlist);
+    this.nodeFactory = nodeFactory;
+    memberlist = nodeFactory.apply(0);
+    this.servicesFactory = servicesFactory;
+    services = servicesFactory.apply(memberlist);
     this.link = link;
     this.delegate = delegate;
   }
@@ -70,11 +70,11 @@ final class DemoNode {
   }
 
   ManagedOwnership ownership() {
-    return share.ownership();
+    return services.ownership();
   }
 
-  DemoShare share() {
-    return share;
+  NodeServices services() {
+    return services;
   }
 
   Status status() {
@@ -97,8 +97,8 @@ final class DemoNode {
   /** Starts, or starts again under the same name and port, joins, and takes its shards. */
   void start(List<String> seeds) {
     if (port != 0) {
-      memberlist = maker.apply(port);
-      share = sharer.apply(memberlist);
+      memberlist = nodeFactory.apply(port);
+      services = servicesFactory.apply(memberlist);
     }
     memberlist.start();
     port = memberlist.config().bindPort();
@@ -110,7 +110,7 @@ final class DemoNode {
         log.info("{} has not joined yet: {}", name(), e.getMessage());
       }
     }
-    share.ownership().setReady(true);
+    services.ownership().setReady(true);
   }
 
   /** Closes its sockets at once, without a goodbye. */
@@ -119,13 +119,13 @@ final class DemoNode {
     link.sever(); // A node that shuts down would still hand its shards over.
     memberlist.shutdown();
     resume();
-    share.close();
+    services.close();
   }
 
   void leave() {
     status = Status.LEFT;
     resume();
-    share.close();
+    services.close();
     try {
       memberlist.leave(LEAVE);
     } catch (MemberlistException e) {

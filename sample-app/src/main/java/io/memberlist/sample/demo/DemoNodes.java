@@ -48,7 +48,7 @@ final class DemoNodes implements SmartLifecycle {
   private final DemoNetwork network;
   private final DemoEvents events;
   private final BiFunction<Memberlist, ClusterEvents, ConfigurableApplicationContext> prices;
-  private final Spread spread = new Spread(this::teller);
+  private final PropagationTracker propagation = new PropagationTracker(this::gossipSender);
   private final Map<String, DemoNode> nodes =
       new ConcurrentSkipListMap<>(
           Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
@@ -73,17 +73,17 @@ final class DemoNodes implements SmartLifecycle {
   }
 
   /** How news spread among them. */
-  Spread spread() {
-    return spread;
+  PropagationTracker propagation() {
+    return propagation;
   }
 
-  private @Nullable String teller(String name, long nanos, Map<String, Long> known) {
+  private @Nullable String gossipSender(String name, long nanos, Map<String, Long> known) {
     var ports = ports();
     var byPort = new HashMap<Integer, Long>();
     known.forEach((knowing, since) -> byPort.put(ports.getOrDefault(knowing, 0), since));
-    int teller = network.teller(ports.getOrDefault(name, 0), nanos, byPort);
+    int sender = network.gossipSender(ports.getOrDefault(name, 0), nanos, byPort);
     return ports.entrySet().stream()
-        .filter(entry -> teller != 0 && entry.getValue() == teller)
+        .filter(entry -> sender != 0 && entry.getValue() == sender)
         .map(Map.Entry::getKey)
         .findFirst()
         .orElse(null);
@@ -149,7 +149,7 @@ final class DemoNodes implements SmartLifecycle {
     var node =
         new DemoNode(
             port -> Memberlist.of(config(name, port, link, delegate)),
-            member -> share(member, delegate.events()),
+            member -> services(member, delegate.events()),
             link,
             delegate);
     nodes.put(name, node);
@@ -158,11 +158,11 @@ final class DemoNodes implements SmartLifecycle {
   }
 
   /** A demo node is no Spring Boot application, so it takes part through the plain Java API. */
-  private DemoShare share(Memberlist node, ClusterEvents nodeEvents) {
+  private NodeServices services(Memberlist node, ClusterEvents nodeEvents) {
     var ownership = Ownership.builder(node, application).build();
     ShardController.orders(ownership);
     var coordinator = Coordinator.builder(node).name("demo").settleTime(SETTLE_TIME).build();
-    return new DemoShare(ownership, coordinator, prices.apply(node, nodeEvents));
+    return new NodeServices(ownership, coordinator, prices.apply(node, nodeEvents));
   }
 
   /** Address of a member that runs, at random. */

@@ -124,15 +124,15 @@ final class DemoTransport implements Transport {
     }
     var delay = link.slowness().delay();
     if (delay.compareTo(timeout) >= 0) {
-      standStill(timeout);
+      sleep(timeout);
       throw new SocketTimeoutException("Connect timed out");
     }
-    standStill(delay);
+    sleep(delay);
     return inner.dial(to, timeout.minus(delay));
   }
 
   /** The peer's answer to a connection comes late, too. */
-  private static void standStill(Duration time) throws IOException {
+  private static void sleep(Duration time) throws IOException {
     try {
       Thread.sleep(time.toMillis());
     } catch (InterruptedException e) {

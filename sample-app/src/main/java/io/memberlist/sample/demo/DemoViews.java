@@ -46,7 +46,7 @@ final class DemoViews implements ClusterViews {
 
   @Override
   public Map<String, Object> shared() {
-    var shared = new LinkedHashMap<>(nodes.spread().update(this, recorders));
+    var shared = new LinkedHashMap<>(nodes.propagation().update(this, recorders));
     events.arrival().ifPresent(arrival -> shared.put("arrival", arrival));
     shared.put("work", work.describe());
     return shared;

@@ -57,7 +57,9 @@ final class DemoWork implements SmartLifecycle {
     for (var node : nodes.all()) {
       try {
         if (node.observing()) {
-          node.share().coordinator().runOnce("report", due, executor, () -> ran(node.name(), due));
+          node.services()
+              .coordinator()
+              .runOnce("report", due, executor, () -> ran(node.name(), due));
         }
       } catch (IllegalStateException e) {
         log.debug("{} has just been stopped", node.name(), e);
@@ -79,7 +81,7 @@ final class DemoWork implements SmartLifecycle {
 
   /** Raises the price on a demo node, or on the application's own for null. */
   void raisePrice(@Nullable DemoNode node) {
-    (node == null ? ownPrices : node.share().prices()).raise(DemoPrices.PRODUCT);
+    (node == null ? ownPrices : node.services().prices()).raise(DemoPrices.PRODUCT);
   }
 
   /** Who has the job, its latest runs, and the price that each node reads through its cache. */
@@ -90,8 +92,8 @@ final class DemoWork implements SmartLifecycle {
     for (var node : nodes.all()) {
       try {
         if (node.observing()) {
-          prices.add(price(node.name(), node.share().prices()));
-          if (node.share().coordinator().isCoordinator()) {
+          prices.add(price(node.name(), node.services().prices()));
+          if (node.services().coordinator().isCoordinator()) {
             holders.add(node.name());
           }
         }

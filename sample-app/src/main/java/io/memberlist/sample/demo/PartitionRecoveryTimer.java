@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Measures how long groups that were cut off from each other need to find each other again, from
  * healing until nobody who looks calls another one failed.
  */
-final class Reunion {
+final class PartitionRecoveryTimer {
 
   private static final double NANOS = 1e9;
 
@@ -26,7 +26,7 @@ final class Reunion {
   }
 
   /** What to say when it is over; null before, and if nobody had noticed the cut. */
-  synchronized @Nullable String look(ClusterViews views) {
+  synchronized @Nullable String poll(ClusterViews views) {
     boolean wereApart = apart;
     apart = !together(views);
     if (apart || !pending) {

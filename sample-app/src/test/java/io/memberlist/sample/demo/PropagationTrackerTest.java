@@ -23,16 +23,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class SpreadTest {
+class PropagationTrackerTest {
 
   private static final JoinStatus JOINED =
       new JoinStatus(List.of(), true, 1, null, null, Map.of(), null);
 
   private final Recorders recorders = new Recorders();
-  private final Spread spread = new Spread((node, nanos, known) -> null);
+  private final PropagationTracker tracker = new PropagationTracker((node, nanos, known) -> null);
   private final AtomicLong ahead = new AtomicLong();
-  private final Spread later =
-      new Spread((node, nanos, known) -> null, () -> System.nanoTime() + ahead.get());
+  private final PropagationTracker later =
+      new PropagationTracker((node, nanos, known) -> null, () -> System.nanoTime() + ahead.get());
 
   /** Nodes that are never started: only what their recorders are told matters here. */
   private record Views(List<View> views, List<List<String>> cut) implements ClusterViews {}
@@ -49,7 +49,7 @@ class SpreadTest {
   }
 
   private String look(Views views) {
-    return String.valueOf(spread.update(views, recorders).get("spread"));
+    return String.valueOf(tracker.update(views, recorders).get("spread"));
   }
 
   /** As a page gets it. */
@@ -76,7 +76,7 @@ class SpreadTest {
     recorders.of("a").notifyLeave(failed("c"));
     recorders.of("b").notifyLeave(failed("c"));
 
-    var told = (Map<?, ?>) spread.update(views, recorders).get("spread");
+    var told = (Map<?, ?>) tracker.update(views, recorders).get("spread");
 
     long last = (Long) told.get("at") + (Long) told.get("took");
     assertThat(stories(views)).contains("{\"t\":" + last + ",\"k\":\"everybody-knows\"");
@@ -84,7 +84,7 @@ class SpreadTest {
 
   @Test
   void thatEverybodyKnowsSaysWhoToldWhom() {
-    var telling = new Spread((node, nanos, known) -> node.equals("b") ? "a" : null);
+    var telling = new PropagationTracker((node, nanos, known) -> node.equals("b") ? "a" : null);
     var views = views(List.of(), "a", "b", "c");
     recorders.of("a").notifyLeave(failed("c"));
     recorders.of("b").notifyLeave(failed("c"));
@@ -180,7 +180,7 @@ class SpreadTest {
   private static Memberlist calling(String name, NodeState state) {
     return (Memberlist)
         Proxy.newProxyInstance(
-            SpreadTest.class.getClassLoader(),
+            PropagationTrackerTest.class.getClassLoader(),
             new Class<?>[] {Memberlist.class},
             (proxy, method, arguments) ->
                 arguments != null && name.equals(arguments[0])
@@ -194,10 +194,10 @@ class SpreadTest {
     for (int i = 0; i < 25; i++) {
       recorders.of("a").notifyLeave(failed("n" + i));
       recorders.of("b").notifyLeave(failed("n" + i));
-      spread.update(views, recorders);
+      tracker.update(views, recorders);
     }
 
-    assertThat((List<?>) spread.update(views, recorders).get("spreads"))
+    assertThat((List<?>) tracker.update(views, recorders).get("spreads"))
         .hasSize(20)
         .first()
         .asString()

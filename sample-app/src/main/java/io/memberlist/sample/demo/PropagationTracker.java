@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * How changes reach all nodes of this process: who knew first, who knew last, and who told whom.
  * Thread-safe.
  */
-final class Spread {
+final class PropagationTracker {
 
   private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -126,12 +126,12 @@ final class Spread {
   private final Map<String, Long> killed = new ConcurrentHashMap<>();
   private final Map<Key, Rumour> rumours = new LinkedHashMap<>();
   private final Deque<Map<String, Object>> past = new ArrayDeque<>();
-  private final Reunion reunion = new Reunion();
-  private final Carriers carriers;
+  private final PartitionRecoveryTimer recovery = new PartitionRecoveryTimer();
+  private final GossipSenders senders;
   private @Nullable Map<String, Object> detection;
 
   /** Knows who sent a node what it received last. */
-  interface Carriers {
+  interface GossipSenders {
     /**
      * Who told a node something.
      *
@@ -142,12 +142,12 @@ final class Spread {
     @Nullable String of(String node, long nanos, Map<String, Long> known);
   }
 
-  Spread(Carriers carriers) {
-    this(carriers, System::nanoTime);
+  PropagationTracker(GossipSenders senders) {
+    this(senders, System::nanoTime);
   }
 
-  Spread(Carriers carriers, LongSupplier nanoTime) {
-    this.carriers = carriers;
+  PropagationTracker(GossipSenders senders, LongSupplier nanoTime) {
+    this.senders = senders;
     this.nanoTime = nanoTime;
   }
 
@@ -158,7 +158,7 @@ final class Spread {
 
   /** A cut is healed, now: how long the groups need to find each other is measured. */
   void healed() {
-    reunion.begin();
+    recovery.begin();
   }
 
   /** Fields of the page's state that only all views together know. */
@@ -184,7 +184,7 @@ final class Spread {
       described.put("detection", detection);
     }
     described.put("spreads", List.copyOf(past));
-    var merged = reunion.look(views);
+    var merged = recovery.poll(views);
     if (merged != null) {
       recorders.note("joined-cluster", null, merged);
     }
@@ -290,7 +290,7 @@ final class Spread {
         .sorted(Map.Entry.comparingByValue())
         .map(
             heard -> {
-              var by = carriers.of(heard.getKey(), heard.getValue(), rumour.known);
+              var by = senders.of(heard.getKey(), heard.getValue(), rumour.known);
               long after = TimeUnit.NANOSECONDS.toMillis(heard.getValue() - rumour.first);
               return List.<Object>of(by == null ? "" : by, heard.getKey(), after);
             })

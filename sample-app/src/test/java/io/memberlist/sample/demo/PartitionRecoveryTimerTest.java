@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-class ReunionTest {
+class PartitionRecoveryTimerTest {
 
   private final List<String> said = new ArrayList<>();
-  private final Reunion reunion = new Reunion();
+  private final PartitionRecoveryTimer recovery = new PartitionRecoveryTimer();
   private final Set<String> failed = new TreeSet<>();
 
   /** Two that look at each other; who is in {@code failed} is failed to the other. */
@@ -28,7 +28,7 @@ class ReunionTest {
     var memberlist =
         (Memberlist)
             Proxy.newProxyInstance(
-                ReunionTest.class.getClassLoader(),
+                PartitionRecoveryTimerTest.class.getClassLoader(),
                 new Class<?>[] {Memberlist.class},
                 (proxy, method, arguments) -> Optional.of(node((String) arguments[0])));
     return new ClusterViews.View(name, memberlist, true);
@@ -48,7 +48,7 @@ class ReunionTest {
   }
 
   private void look() {
-    var words = reunion.look(views);
+    var words = recovery.poll(views);
     if (words != null) {
       said.add(words);
     }
@@ -58,7 +58,7 @@ class ReunionTest {
   void groupsHaveMergedWhenNobodyCallsAnotherOneFailed() {
     failed.add("a");
     failed.add("b");
-    reunion.begin();
+    recovery.begin();
     look();
     failed.remove("b");
     look();
@@ -80,7 +80,7 @@ class ReunionTest {
     failed.add("a");
     failed.add("b");
     look();
-    reunion.begin();
+    recovery.begin();
     failed.clear();
     look();
 
@@ -90,7 +90,7 @@ class ReunionTest {
   @Test
   void nothingHasMergedIfNobodyNoticedTheCut() {
     look();
-    reunion.begin();
+    recovery.begin();
     look();
 
     assertThat(said).isEmpty();

@@ -6,7 +6,7 @@ import io.memberlist.sample.PriceList;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** What makes one start of a demo node an instance: its shards, its turn at the job, its cache. */
-record DemoShare(
+record NodeServices(
     ManagedOwnership ownership, Coordinator coordinator, ConfigurableApplicationContext context) {
 
   PriceList prices() {
