@@ -1,6 +1,6 @@
 spring:
   application.name: sample
-  # members are known without asking anybody, so nothing needs a cache
+  # The member list is already in memory, so the load balancer needs no cache.
   cloud.loadbalancer.cache.enabled: false
   cloud.loadbalancer.retry:
     max-retries-on-next-service-instance: 2
@@ -10,19 +10,21 @@ server:
   port: 8080
 
 memberlist:
-  # a killed process would be declared failed at once: here one is to see how the others come to that
+  # Turns off the instant detection of a killed process, so that you can watch each step of
+  # normal failure detection.
   detection.crash-evidence: false
   ui:
     enabled: true
     path: /
 
 logging.level:
-  # the demo nodes run in the same process: each would tell of each, and ClusterLog prints it once
+  # Every demo node in this process would log the same changes, so these loggers are quietened.
+  # ClusterLog prints each membership change once instead.
   io.memberlist.state: warn
   io.memberlist.channel: warn
   io.memberlist.cluster.ownership: warn
   io.memberlist.cluster.coordinator: warn
-  # Spring would print the state of the chat's broker, and its statistics every half hour
+  # Hides the chat broker's status messages and its half-hourly statistics.
   org.springframework.messaging.simp.broker: warn
   org.springframework.web.SimpLogging: warn
   org.springframework.web.socket.config: warn
@@ -40,7 +42,8 @@ spring.config.activate.on-profile: dev
 
 memberlist:
   preset: local
-  # the preset sends a rumour twice: now and then one of five members misses a death and finds out alone
+  # The local preset gossips each change only twice, so a member occasionally misses a failure and
+  # has to detect it alone.
   retransmit-mult: 4
 
 ---

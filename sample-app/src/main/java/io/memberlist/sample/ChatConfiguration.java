@@ -7,8 +7,9 @@ import org.springframework.web.socket.config.annotation.StompEndpointRegistry;
 import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
 
 /**
- * Spring's simple STOMP broker, set up as for a single instance. It reaches the browsers of the
- * other instances through {@code memberlist.websocket.enabled}, which {@link ChatDefaults} sets.
+ * Configures Spring's simple STOMP broker as for a single instance. Messages also reach the
+ * browsers of other instances if {@code memberlist.websocket.enabled} is true; see {@link
+ * ChatDefaults}.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableWebSocketMessageBroker

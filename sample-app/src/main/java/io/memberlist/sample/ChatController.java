@@ -11,7 +11,7 @@ import org.springframework.stereotype.Controller;
 @Controller
 class ChatController {
 
-  /** What somebody said, and the instance that their browser is connected to. */
+  /** A chat message, with the instance that its author is connected to. */
   record Line(String instance, String text) {}
 
   /** The name of this instance, and whether its chat includes the other instances. */

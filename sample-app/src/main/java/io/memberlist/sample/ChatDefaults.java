@@ -6,13 +6,14 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 
 /**
- * Lets the chat span the instances wherever that is safe. Whoever can send to the gossip port could
- * then write to the browsers, so the starter demands a key or {@code memberlist.trusted-network}.
+ * Enables the chat across instances where that is safe. Anyone who can reach the gossip port could
+ * then write to the browsers, so the starter requires a key or {@code memberlist.trusted-network}.
  *
  * <p>The sample has no built-in key, because a published key protects nothing and would lock Go
- * programs out. It trusts the network only if its node is bound to a loopback address. On an open
- * port without a key, it still starts, and each instance has a chat of its own. An application of
- * yours needs none of this: set {@code memberlist.websocket.enabled} and {@code
+ * programs out. By default it trusts the network only if its node is bound to a loopback address.
+ * Otherwise, without a key, each instance has its own chat.
+ *
+ * <p>Your application does not need this class: set {@code memberlist.websocket.enabled} and {@code
  * memberlist.secret-key}.
  */
 final class ChatDefaults {
@@ -27,9 +28,10 @@ final class ChatDefaults {
       return Map.of(ENABLED, true);
     }
     boolean loopback = text(binder, "memberlist.bind-addr").matches("127(\\.\\d+){3}");
+    // Set false explicitly, because the sample's AOT build has the cross-instance chat enabled.
     return loopback && !binder.bind(TRUSTED, Boolean.class).isBound()
         ? Map.of(ENABLED, true, TRUSTED, true)
-        : Map.of(ENABLED, false); // A build ahead of time has the relay switched on.
+        : Map.of(ENABLED, false);
   }
 
   private static boolean refusesOutsiders(Binder binder) {

@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The cluster over HTTP. */
+/** HTTP endpoints that list the members and send them messages. */
 @RestController
 class ClusterController {
 
@@ -26,7 +26,7 @@ class ClusterController {
     this.memberlist = memberlist;
   }
 
-  /** Names of the members, sorted. */
+  /** Returns the sorted names of the members. */
   @GetMapping("/members")
   List<String> members() {
     return memberlist.members().stream().map(Node::name).sorted().toList();
@@ -37,7 +37,7 @@ class ClusterController {
     return memberlist.config().name();
   }
 
-  /** Sends the text to every other member, over a stream each. */
+  /** Sends the text to every other member over TCP. */
   @PostMapping("/messages")
   Map<String, Integer> send(@RequestBody String text) {
     var own = memberlist.config().name();

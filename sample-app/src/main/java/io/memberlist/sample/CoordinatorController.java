@@ -6,7 +6,7 @@ import java.util.Map;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Which of the instances of this application does what only one should do. */
+/** Shows the coordinator: the instance chosen for work that only one instance should do. */
 @RestController
 class CoordinatorController {
 
@@ -16,7 +16,7 @@ class CoordinatorController {
     this.coordinator = coordinator;
   }
 
-  /** Its name, if there is one, and whether it is this instance. */
+  /** Returns the coordinator's name, if there is one, and whether it is this instance. */
   @GetMapping("/coordinator")
   Map<String, Object> coordinator() {
     var answer = new LinkedHashMap<String, Object>();

@@ -10,10 +10,12 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Alone, the application brings its own cluster: four demo nodes, unless seeds are configured.
- * While any run, the node and the web server are bound to the loopback interface, so that nobody
- * elsewhere is told loopback addresses. So is the node of a further process that joins such a
- * cluster. Everything can be overridden.
+ * Sets the sample's default properties, all of which can be overridden. Unless seeds are
+ * configured, four demo nodes run in this process to form a cluster.
+ *
+ * <p>With demo nodes, the application's node and web server bind to loopback, so that remote
+ * members never receive loopback addresses. A node whose seeds are all local also binds to
+ * loopback.
  */
 final class DemoDefaults implements EnvironmentPostProcessor {
 
@@ -40,7 +42,7 @@ final class DemoDefaults implements EnvironmentPostProcessor {
       defaults.put("memberlist.bind-addr", LOOPBACK);
     }
     environment.getPropertySources().addLast(new MapPropertySource("demoDefaults", defaults));
-    var chat = ChatDefaults.of(Binder.get(environment)); // depends on the address set above
+    var chat = ChatDefaults.of(Binder.get(environment)); // This reads the bind address set above.
     environment.getPropertySources().addLast(new MapPropertySource("chatDefaults", chat));
   }
 

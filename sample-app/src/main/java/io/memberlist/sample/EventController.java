@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Cluster events over HTTP. */
+/** An HTTP endpoint that publishes cluster events. */
 @RestController
 @ConditionalOnBooleanProperty(name = "memberlist.cluster-events.enabled", matchIfMissing = true)
 class EventController {
@@ -21,13 +21,13 @@ class EventController {
     this.publisher = publisher;
   }
 
-  /** Tells every member, this one included; does not wait for them. */
+  /** Publishes the text to all members, including this one, without waiting for delivery. */
   @PostMapping("/events")
   Map<String, String> publish(@RequestBody String text) {
     return Map.of("id", publisher.publish(new Note(text)));
   }
 
-  /** Too long; the message says how long it may be. */
+  /** Responds with 413 when the event is too large. */
   @ExceptionHandler
   ResponseEntity<Map<String, String>> refused(IllegalArgumentException e) {
     return ResponseEntity.status(HttpStatus.CONTENT_TOO_LARGE)

@@ -3,9 +3,9 @@ package io.memberlist.sample;
 import io.memberlist.spring.cluster.ClusterEvent;
 
 /**
- * Something to tell all members.
+ * A cluster event that carries a text to all members.
  *
- * @param text for people
+ * @param text the human-readable message
  */
 @ClusterEvent("sample-note")
 public record Note(String text) {}

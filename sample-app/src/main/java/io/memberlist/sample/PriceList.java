@@ -6,8 +6,8 @@ import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 
 /**
- * Prices behind a local cache, written as for a single instance. All that keeps the other instances
- * fresh is {@code memberlist.cache-eviction}, which {@link DemoDefaults} sets.
+ * Caches prices locally, with no cluster code. The property {@code memberlist.cache-eviction},
+ * which {@link DemoDefaults} sets, sends each eviction to the other instances.
  */
 public class PriceList {
 
@@ -16,7 +16,7 @@ public class PriceList {
   private final Map<String, Integer> database;
   private final AtomicInteger reads = new AtomicInteger();
 
-  /** Takes a map of cents by product, which stands in for the database of all instances. */
+  /** Creates a price list. The map, from product to cents, stands in for a shared database. */
   public PriceList(Map<String, Integer> database) {
     this.database = database;
   }
@@ -32,7 +32,7 @@ public class PriceList {
     database.merge(product, 10, Integer::sum);
   }
 
-  /** Returns how often the cache did not have the price. */
+  /** Returns the number of cache misses. */
   public int databaseReads() {
     return reads.get();
   }

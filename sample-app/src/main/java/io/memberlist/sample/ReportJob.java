@@ -9,8 +9,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * A job that runs on one process, and moves when that is killed. Beside demo nodes it is absent,
- * because they run one that a visitor can move without killing the page.
+ * A scheduled job that runs on one instance and moves to another if that one is killed. It is
+ * disabled in a process with demo nodes, which have their own job.
  */
 @Component
 @EnableScheduling

@@ -5,13 +5,13 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 
 /**
- * Starts the application; all that makes it a member of a cluster is the starter on the class path.
+ * The sample's entry point. The starter on the class path is enough to make it a cluster member.
  */
 @SpringBootApplication
 @ConfigurationPropertiesScan
 public class SampleApplication {
 
-  /** Takes properties as arguments: {@code --memberlist.join.seeds=127.0.0.1:7946}. */
+  /** Starts the sample. Pass {@code --memberlist.join.seeds=127.0.0.1:7946} to join a cluster. */
   public static void main(String[] args) {
     SpringApplication.run(SampleApplication.class, args);
   }

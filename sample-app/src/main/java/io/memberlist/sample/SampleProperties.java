@@ -5,11 +5,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Properties {@code sample.*}.
+ * The {@code sample.*} properties.
  *
- * @param demoNodes further nodes in this process; {@link DemoDefaults} sets it if the user does not
- * @param allowedHosts names besides the loopback's under which the page with its controls may be
- *     called
+ * @param demoNodes the number of extra nodes in this process; {@link DemoDefaults} sets the default
+ * @param allowedHosts the host names, besides loopback, that requests may use while demo nodes run
  */
 @ConfigurationProperties("sample")
 public record SampleProperties(

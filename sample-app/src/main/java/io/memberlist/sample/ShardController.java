@@ -6,7 +6,7 @@ import java.util.Set;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Work that is divided among the instances. Asking for shards also puts them on the live page. */
+/** Divides work among the instances as shards, which the live page also shows. */
 @RestController
 public class ShardController {
 
@@ -16,12 +16,12 @@ public class ShardController {
     orders = orders(ownership);
   }
 
-  /** Asks for the shards, of which all instances must use the same name and count. */
+  /** Returns the 12 shards named "orders". All instances must use the same name and count. */
   public static Shards orders(Ownership ownership) {
     return ownership.shards("orders", 12);
   }
 
-  /** The shards that this instance should work on now. */
+  /** Returns the shards that this instance currently owns. */
   @GetMapping("/shards")
   Set<Integer> mine() {
     return orders.mine();
