@@ -9,12 +9,15 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What all views of one process believe of one another: who agrees, and which groups there are. */
+/** Compares the member lists of the nodes in this process, to show where they disagree. */
 final class Agreement {
 
   private Agreement() {}
 
-  /** The fields {@code matrix} and {@code groups}. */
+  /**
+   * Returns the page's fields {@code matrix} (how each node sees the others) and {@code groups}
+   * (which nodes are connected).
+   */
   static Map<String, Object> fields(ClusterViews views) {
     var all = views.views();
     var observing = all.stream().filter(View::observing).toList();
@@ -22,7 +25,10 @@ final class Agreement {
     return Map.of("matrix", matrix(all), "groups", groups(known));
   }
 
-  /** Nobody knows it and it knows nobody, though no cut separates it: it has only just begun. */
+  /**
+   * Returns whether a node is still joining: it and the other nodes do not know each other,
+   * although there is no partition.
+   */
   private static boolean joining(View view, List<View> observing, ClusterViews views) {
     return observing.size() > 1
         && views.cut().isEmpty()
@@ -39,7 +45,10 @@ final class Agreement {
     return Map.of("names", names, "rows", views.stream().map(view -> row(view, names)).toList());
   }
 
-  /** What that view believes of each name: the first letter of the state. */
+  /**
+   * Returns one character per name: the first letter of that member's state as {@code view} sees
+   * it, or a placeholder.
+   */
   private static String row(View view, List<String> names) {
     return view.observing()
         ? names.stream().map(name -> letter(view, name)).collect(Collectors.joining())
@@ -52,7 +61,10 @@ final class Agreement {
         : view.memberlist().node(name).map(node -> node.state().name().substring(0, 1)).orElse("?");
   }
 
-  /** Connected components of "one of the two calls the other one alive or suspect". */
+  /**
+   * Returns the groups of connected nodes. Two nodes are connected if either sees the other as
+   * alive or suspect.
+   */
   private static List<List<String>> groups(List<View> observing) {
     var groups = new ArrayList<List<String>>();
     var left = new LinkedHashMap<String, View>();

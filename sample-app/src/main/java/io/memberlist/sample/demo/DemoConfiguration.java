@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
-/** The demo nodes and their controls; absent with {@code sample.demo-nodes=0}. */
+/** Configures the demo nodes and their controls, unless {@code sample.demo-nodes=0}. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnDemoNodes
 class DemoConfiguration {
@@ -29,7 +29,7 @@ class DemoConfiguration {
     return new DemoNetwork();
   }
 
-  /** The application's own node can be cut off like the others. */
+  /** Wraps the transport of the application's own node, so that partitions affect it too. */
   @Bean
   TransportFactory demoTransport(DemoNetwork network) {
     var link = new DemoLink(network);

@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The controls of the page over HTTP. */
+/** The HTTP endpoints behind the page's demo controls. */
 @RestController
 @RequestMapping(path = DemoController.PATH)
 @ConditionalOnDemoNodes
@@ -44,13 +44,13 @@ class DemoController {
     this.commands = commands;
   }
 
-  /** The script that adds the buttons to the page. */
+  /** Serves the script that adds the buttons to the page. */
   @GetMapping(path = "/controls.js", produces = "text/javascript;charset=UTF-8")
   ResponseEntity<Resource> script() {
     return ResponseEntity.ok().cacheControl(CacheControl.noCache()).body(SCRIPT);
   }
 
-  /** What can be controlled. */
+  /** Returns the nodes, the current partition, the next key rotation step and the node limit. */
   @GetMapping
   Map<String, @Nullable Object> demo() {
     var list = new ArrayList<Map<String, Object>>();

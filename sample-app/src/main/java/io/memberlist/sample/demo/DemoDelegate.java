@@ -5,7 +5,7 @@ import io.memberlist.Tags;
 import io.memberlist.spring.cluster.ClusterEvents;
 import java.util.Map;
 
-/** What a demo node announces, and the cluster events it sends, receives and passes on. */
+/** Supplies a demo node's tags and passes incoming messages to its {@link ClusterEvents}. */
 final class DemoDelegate implements Delegate {
 
   private final ClusterEvents events;
@@ -40,6 +40,7 @@ final class DemoDelegate implements Delegate {
 
   @Override
   public void beforeStart() {
-    events.afterSingletonsInstantiated(); // opens the channel, which a context does for a bean
+    // This opens the event channel. Spring calls it only on beans, so it is called by hand here.
+    events.afterSingletonsInstantiated();
   }
 }

@@ -25,8 +25,8 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.event.EventListener;
 
 /**
- * Cluster events among the nodes of this process. Each gets one line in the time line: how many of
- * those that look have received it, as soon as all have, or after some seconds.
+ * Tracks which nodes of this process receive each cluster event. One timeline entry per event says
+ * how many active nodes received it. It is written when all have, or after five seconds.
  */
 final class DemoEvents implements DisposableBean {
 
@@ -34,7 +34,7 @@ final class DemoEvents implements DisposableBean {
   private static final long PATIENCE_SECONDS = 5;
   private static final long SHOWN_SECONDS = 10;
 
-  /** Who has received one event. */
+  /** The nodes that have received one event. */
   private static final class Tally {
     private final String origin;
     private final String text;
@@ -58,11 +58,11 @@ final class DemoEvents implements DisposableBean {
   private @Nullable Tally latest;
 
   /**
-   * Hears nothing yet.
+   * Creates the tracker.
    *
-   * @param own the application's node; looked up when it is needed
-   * @param observers names of the nodes that look at the moment
-   * @param codecs those of the application
+   * @param own supplies the application's node lazily
+   * @param observers supplies the names of the active nodes
+   * @param codecs the application's event codecs
    */
   DemoEvents(
       Recorders recorders,
@@ -82,7 +82,7 @@ final class DemoEvents implements DisposableBean {
     return thread;
   }
 
-  /** The events of one demo node, which are given to its view. */
+  /** Creates a demo node's {@link ClusterEvents}, with a listener that counts received notes. */
   ClusterEvents of(String name, Supplier<Memberlist> node) {
     return new ClusterEvents(
         node,
@@ -98,7 +98,7 @@ final class DemoEvents implements DisposableBean {
         });
   }
 
-  /** The application's own node has received one. */
+  /** Counts an event that the application's own node received. */
   @EventListener
   void received(ReceivedClusterEvent<Note> received) {
     received(
@@ -128,7 +128,10 @@ final class DemoEvents implements DisposableBean {
     }
   }
 
-  /** The latest event and the nodes whose listeners have got it, for a while after the last did. */
+  /**
+   * Returns the latest event and the nodes that received it, until ten seconds after its last
+   * delivery.
+   */
   synchronized Optional<Map<String, Object>> arrival() {
     return Optional.ofNullable(latest)
         .filter(

@@ -2,14 +2,14 @@ package io.memberlist.sample.demo;
 
 import java.time.Duration;
 
-/** What is wrong with the connection of one node; outlives its transports. */
+/** Holds one node's simulated network faults. The same link is reused when the node restarts. */
 final class DemoLink {
 
   /**
-   * How much slower than healthy.
+   * The delay and packet loss of a slow node.
    *
-   * @param delay of all that is received
-   * @param loss share of packets that never arrive, 0 to 0.9
+   * @param delay the delay of incoming packets and of new connections
+   * @param loss the fraction of incoming packets that are dropped, 0 to 0.9
    */
   record Slowness(Duration delay, double loss) {
     static final Slowness NONE = new Slowness(Duration.ZERO, 0);
@@ -40,12 +40,12 @@ final class DemoLink {
     slowness = how;
   }
 
-  /** Sets how the node's present transport is severed. */
+  /** Registers the action that closes the node's current transport. */
   void onSever(Runnable action) {
     sever = action;
   }
 
-  /** Closes the node's sockets behind its back. */
+  /** Closes the node's sockets without notifying the node. */
   void sever() {
     sever.run();
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Which demo nodes can reach each other, by their ports on the loopback interface. */
+/** Tracks the simulated partition and recent packet arrivals. Nodes are identified by port. */
 final class DemoNetwork {
 
   private static final int REMEMBERED = 256;
@@ -18,7 +18,7 @@ final class DemoNetwork {
   private volatile Map<Integer, Integer> groupByPort = Map.of();
   private volatile List<List<String>> groups = List.of();
 
-  /** Cuts the network; nodes of no group reach everybody. */
+  /** Partitions the network. A node that is in no group can still reach all others. */
   void cut(List<List<String>> groups, Map<String, Integer> ports) {
     var byPort = new LinkedHashMap<Integer, Integer>();
     for (int i = 0; i < groups.size(); i++) {
@@ -30,7 +30,7 @@ final class DemoNetwork {
     groupByPort = byPort;
   }
 
-  /** A packet of the node at one port has reached the node at another one. */
+  /** Records that the node at {@code port} received a packet from the node at {@code from}. */
   void arrived(int port, int from) {
     var packets = arrivals.computeIfAbsent(port, key -> new ArrayDeque<>());
     synchronized (packets) {
@@ -42,10 +42,11 @@ final class DemoNetwork {
   }
 
   /**
-   * Who told a node something: whose packet was the last before it knew, of those who knew.
+   * Guesses who told the node at {@code port} about a change that it learned at {@code nanos}: the
+   * sender of the last packet before then from a node that already knew.
    *
-   * @param known by port, since when
-   * @return its port; 0 if it heard of it in another way
+   * @param known when each node learned of the change, by port
+   * @return the sender's port, or 0 if no packet matches
    */
   int gossipSender(int port, long nanos, Map<Integer, Long> known) {
     var packets = arrivals.getOrDefault(port, new ArrayDeque<>());

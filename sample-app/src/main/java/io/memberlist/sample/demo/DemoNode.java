@@ -13,14 +13,16 @@ import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One demo node and what was done to it. Used by one thread at a time, but for the queries. */
+/**
+ * A demo node that can be killed, paused, slowed down and restarted. Any thread may read its state.
+ */
 final class DemoNode {
 
   private static final Logger log = LoggerFactory.getLogger(DemoNode.class);
   private static final Duration LEAVE = Duration.ofSeconds(5);
   private static final Duration UPDATE = Duration.ofSeconds(5);
 
-  /** What was done to it last. */
+  /** The node's state, as set by the last command. */
   enum Status {
     RUNNING,
     PAUSED,
@@ -43,10 +45,10 @@ final class DemoNode {
   private volatile int port;
 
   /**
-   * A node that does not run yet.
+   * Creates a node without starting it.
    *
-   * @param nodeFactory makes the node for a port, 0 for any free one
-   * @param servicesFactory makes a node an instance of the application, which is not ready yet
+   * @param nodeFactory creates the node for a port, where 0 means any free port
+   * @param servicesFactory creates the node's services, not yet marked ready
    */
   DemoNode(
       IntFunction<Memberlist> nodeFactory,
@@ -81,7 +83,7 @@ final class DemoNode {
     return status;
   }
 
-  /** Port of the node, also while it does not run. */
+  /** Returns the node's port, even while it is stopped. */
   int port() {
     return port;
   }
@@ -94,7 +96,7 @@ final class DemoNode {
     return observing() || status == Status.PAUSED;
   }
 
-  /** Starts, or starts again under the same name and port, joins, and takes its shards. */
+  /** Starts the node, joins the cluster and takes on shards. A restart keeps the name and port. */
   void start(List<String> seeds) {
     if (port != 0) {
       memberlist = nodeFactory.apply(port);
@@ -113,10 +115,11 @@ final class DemoNode {
     services.ownership().setReady(true);
   }
 
-  /** Closes its sockets at once, without a goodbye. */
+  /** Simulates a crash by stopping the node without notifying other members. */
   void kill() {
     status = Status.KILLED;
-    link.sever(); // A node that shuts down would still hand its shards over.
+    // Close the sockets first, or the shutdown would hand the node's shards over.
+    link.sever();
     memberlist.shutdown();
     resume();
     services.close();
@@ -145,7 +148,7 @@ final class DemoNode {
     status = how.equals(DemoLink.Slowness.NONE) ? Status.RUNNING : Status.SLOW;
   }
 
-  /** Ends pause and slowness. */
+  /** Ends any pause or slowdown. */
   void resume() {
     link.slow(DemoLink.Slowness.NONE);
     link.gate().open();
@@ -154,7 +157,7 @@ final class DemoNode {
     }
   }
 
-  /** Sends a cluster event; its id. */
+  /** Publishes a cluster event and returns its id. */
   String publish(Object event) {
     return delegate.events().publish(event);
   }
@@ -163,7 +166,7 @@ final class DemoNode {
     return new TreeMap<>(delegate.tags());
   }
 
-  /** Announces other tags. */
+  /** Replaces the node's tags and announces them to the cluster. */
   void tag(Map<String, String> wanted) {
     var before = delegate.tags();
     delegate.tags(wanted);

@@ -28,8 +28,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * The demo nodes: real members on free loopback ports, of the application's cluster. They start
- * after the application's own node and leave before it.
+ * Manages the demo nodes, which are real members of the application's cluster on free loopback
+ * ports. They start after the application's own node and leave before it.
  */
 final class DemoNodes implements SmartLifecycle {
 
@@ -38,7 +38,7 @@ final class DemoNodes implements SmartLifecycle {
   private static final String PREFIX = "demo-";
   private static final List<String> ZONES = List.of("a", "b", "c");
 
-  /** Most demo nodes at once. */
+  /** The maximum number of demo nodes. */
   static final int LIMIT = 24;
 
   private final int wanted;
@@ -72,7 +72,6 @@ final class DemoNodes implements SmartLifecycle {
     this.prices = prices;
   }
 
-  /** How news spread among them. */
   PropagationTracker propagation() {
     return propagation;
   }
@@ -105,7 +104,10 @@ final class DemoNodes implements SmartLifecycle {
     return Optional.ofNullable(nodes.get(name));
   }
 
-  /** Names of the nodes that look at the moment, the application's own included. */
+  /**
+   * Returns the names of the nodes that are neither paused nor stopped, including the
+   * application's.
+   */
   List<String> observers() {
     return Stream.concat(
             Stream.of(own.config().name()),
@@ -113,7 +115,7 @@ final class DemoNodes implements SmartLifecycle {
         .toList();
   }
 
-  /** The keys of every node that runs, the application's own first. */
+  /** Returns the keyrings of all running nodes, the application's first. */
   List<Keyring> keyrings() {
     return Stream.concat(
             Stream.of(own),
@@ -122,7 +124,7 @@ final class DemoNodes implements SmartLifecycle {
         .toList();
   }
 
-  /** Ports by name, the application's own node included. */
+  /** Returns each node's port by name, including the application's node. */
   Map<String, Integer> ports() {
     var ports = new LinkedHashMap<String, Integer>();
     ports.put(own.config().name(), own.config().bindPort());
@@ -138,7 +140,7 @@ final class DemoNodes implements SmartLifecycle {
     running = true;
   }
 
-  /** Starts a further node and returns its name. */
+  /** Starts a new demo node and returns its name. */
   synchronized String add() {
     var name = PREFIX + ++lastNumber;
     var link = new DemoLink(network);
@@ -157,7 +159,7 @@ final class DemoNodes implements SmartLifecycle {
     return name;
   }
 
-  /** A demo node is no Spring Boot application, so it takes part through the plain Java API. */
+  /** Builds a demo node's services with the plain Java API, since it has no auto-configuration. */
   private NodeServices services(Memberlist node, ClusterEvents nodeEvents) {
     var ownership = Ownership.builder(node, application).build();
     ShardController.orders(ownership);
@@ -165,7 +167,7 @@ final class DemoNodes implements SmartLifecycle {
     return new NodeServices(ownership, coordinator, prices.apply(node, nodeEvents));
   }
 
-  /** Address of a member that runs, at random. */
+  /** Returns one seed: the address of a random node that is neither paused nor stopped. */
   List<String> seeds() {
     var seeds = new ArrayList<String>();
     seeds.add(own.localNode().addressText());
@@ -175,7 +177,7 @@ final class DemoNodes implements SmartLifecycle {
     return List.of(seeds.get(ThreadLocalRandom.current().nextInt(seeds.size())));
   }
 
-  /** The cluster's settings, another name and port. */
+  /** Copies the settings of the application's node, with a new name, address and callbacks. */
   private Config config(String name, int port, DemoLink link, DemoDelegate delegate) {
     var settings = own.config();
     EventDelegate recorder = recorders.of(name);
@@ -200,7 +202,7 @@ final class DemoNodes implements SmartLifecycle {
         .build();
   }
 
-  /** All leave at the same time. */
+  /** Makes all demo nodes leave in parallel, and waits for them. */
   @Override
   public void stop() {
     running = false;

@@ -17,7 +17,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** The price list with its cache: in the application, and in a small context for each demo node. */
+/**
+ * Configures the cached price list, both in the application and in each demo node's own context.
+ */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnDemoNodes
 @EnableCaching
@@ -25,7 +27,7 @@ class DemoPrices {
 
   static final String PRODUCT = "coffee";
 
-  /** What all nodes of this process read when their caches do not have the price. */
+  /** The stand-in database that all nodes of this process read on a cache miss. */
   record Database(Map<String, Integer> cents) {}
 
   @Bean
@@ -44,7 +46,10 @@ class DemoPrices {
     return new PriceList(database.cents());
   }
 
-  /** Does for a demo node what {@code memberlist.cache-eviction} does for an application. */
+  /**
+   * Creates a demo node's Spring context, whose cache shares evictions as if {@code
+   * memberlist.cache-eviction} were enabled.
+   */
   static ConfigurableApplicationContext contextOf(
       Memberlist node, ClusterEvents events, Database database, ConfigurableEnvironment settings) {
     var context = new AnnotationConfigApplicationContext();

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transport with the faults of its {@link DemoLink}. While the node is paused every thread of the
- * library that sends, receives, dials or accepts stands still here, as if the process were stopped.
+ * A transport that injects the faults set in its {@link DemoLink}. While the node is paused, every
+ * thread that sends, receives, dials or accepts blocks here, as if the process were frozen.
  */
 final class DemoTransport implements Transport {
 
@@ -131,7 +131,7 @@ final class DemoTransport implements Transport {
     return inner.dial(to, timeout.minus(delay));
   }
 
-  /** The peer's answer to a connection comes late, too. */
+  /** Simulates the time that a slow node takes to connect. */
   private static void sleep(Duration time) throws IOException {
     try {
       Thread.sleep(time.toMillis());
@@ -141,7 +141,7 @@ final class DemoTransport implements Transport {
     }
   }
 
-  /** Lets everybody go who stands still here, so that a paused node can be ended. */
+  /** Releases blocked threads first, so that a paused node can shut down. */
   @Override
   public void shutdown() {
     link.gate().open();

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** All members of this process: the page shows what each of them believes. */
+/** Gives the page access to all nodes of this process, so it can show each one's member list. */
 final class DemoViews implements ClusterViews {
 
   private final DemoNodes nodes;

@@ -19,8 +19,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * The job and the price that the page shows. Only the demo nodes have the job, since the node that
- * serves the page cannot be killed. Each is told when it is due, as by a scheduler of its own.
+ * Runs the scheduled job and reads the prices that the page shows. Only demo nodes run the job,
+ * because the node that serves the page cannot be killed. One timer stands in for each node's
+ * scheduler.
  */
 final class DemoWork implements SmartLifecycle {
 
@@ -69,7 +70,8 @@ final class DemoWork implements SmartLifecycle {
 
   private synchronized void ran(String node, Instant due) {
     var last = runs.peekFirst();
-    // In a cut network both sides run it, which would fill the timeline.
+    // Report a new owner only if it made neither of the last two runs. During a partition both
+    // sides run the job, which would otherwise flood the timeline.
     if (last != null && runs.stream().limit(2).noneMatch(run -> run.node().equals(node))) {
       recorders.note("job", node, "runs the job now, after " + last.node());
     }
@@ -79,12 +81,12 @@ final class DemoWork implements SmartLifecycle {
     }
   }
 
-  /** Raises the price on a demo node, or on the application's own for null. */
+  /** Raises the price on a demo node, or on the application's node if {@code node} is null. */
   void raisePrice(@Nullable DemoNode node) {
     (node == null ? ownPrices : node.services().prices()).raise(DemoPrices.PRODUCT);
   }
 
-  /** Who has the job, its latest runs, and the price that each node reads through its cache. */
+  /** Returns the job's current owners, its latest runs, and each active node's cached price. */
   Map<String, Object> describe() {
     var prices = new ArrayList<Map<String, Object>>();
     var holders = new ArrayList<String>();

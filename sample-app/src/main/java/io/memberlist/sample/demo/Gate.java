@@ -3,7 +3,7 @@ package io.memberlist.sample.demo;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Holds up whoever wants to pass while it is closed. */
+/** A gate that, while closed, blocks every thread that calls {@link #pass}. */
 final class Gate {
 
   private final ReentrantLock lock = new ReentrantLock();

@@ -5,7 +5,9 @@ import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.sample.PriceList;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** What makes one start of a demo node an instance: its shards, its turn at the job, its cache. */
+/**
+ * Holds a demo node's shard ownership, coordinator and price cache. Each restart creates new ones.
+ */
 record NodeServices(
     ManagedOwnership ownership, Coordinator coordinator, ConfigurableApplicationContext context) {
 

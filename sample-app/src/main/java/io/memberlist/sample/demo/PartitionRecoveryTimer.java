@@ -5,10 +5,7 @@ import io.memberlist.spring.ui.ClusterViews.View;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Measures how long groups that were cut off from each other need to find each other again, from
- * healing until nobody who looks calls another one failed.
- */
+/** Measures the time from healing a partition until all active nodes see each other again. */
 final class PartitionRecoveryTimer {
 
   private static final double NANOS = 1e9;
@@ -16,16 +13,19 @@ final class PartitionRecoveryTimer {
   private boolean pending;
   private long healed;
 
-  /** At the last look, which may be the one before the cut was healed. */
+  /** True if, at the last poll, some active nodes did not see each other. */
   private boolean apart;
 
-  /** A cut is healed, now. */
+  /** Starts timing when a partition is healed. */
   synchronized void begin() {
     pending = true;
     healed = System.nanoTime();
   }
 
-  /** What to say when it is over; null before, and if nobody had noticed the cut. */
+  /**
+   * Returns a timeline message once, when the nodes see each other again after a healed partition.
+   * Returns null otherwise, or if no node noticed the partition.
+   */
   synchronized @Nullable String poll(ClusterViews views) {
     boolean wereApart = apart;
     apart = !together(views);

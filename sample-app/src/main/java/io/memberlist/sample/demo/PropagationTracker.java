@@ -18,14 +18,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How changes reach all nodes of this process: who knew first, who knew last, and who told whom.
- * Thread-safe.
+ * Tracks how membership changes spread among the nodes of this process: when each node learned of a
+ * change, and from whom. Thread-safe.
  */
 final class PropagationTracker {
 
   private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  /** Until then what a view has learned by itself has been told. */
+  /** How long to wait for nodes to report a change before checking their member lists directly. */
   private static final long TOLD_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private static final int KEPT = 64;
@@ -38,14 +38,14 @@ final class PropagationTracker {
     }
   }
 
-  /** A change on its way: when each view learned of it. */
+  /** A membership change, and when each node learned of it. */
   private static final class Rumour {
     private final Key key;
     private final long first;
     private final long firstMillis;
     private final Map<String, Long> known = new LinkedHashMap<>();
 
-    /** Views without a record of the member: they ignore that it has ended. */
+    /** The nodes that do not know the member, and so ignore its failure or leave. */
     private final Set<String> unaware = new HashSet<>();
 
     private boolean done;
@@ -65,7 +65,7 @@ final class PropagationTracker {
       return key.kind().equals("failed") || key.kind().equals("left");
     }
 
-    /** Whether that record says the same, or what came later. */
+    /** Returns whether the member's record already reflects this change or a later one. */
     boolean isIn(Node record) {
       boolean gone = record.state().deadOrLeft();
       return switch (key.kind()) {
@@ -75,7 +75,7 @@ final class PropagationTracker {
       };
     }
 
-    /** When the last one knew. */
+    /** Returns when the last node learned of the change, in epoch milliseconds. */
     long lastMillis() {
       return firstMillis + tookMillis();
     }
@@ -89,10 +89,10 @@ final class PropagationTracker {
   private record Seen(String view, ViewRecorder.Change change) {}
 
   /**
-   * Who looks at the moment.
+   * The nodes that are neither paused nor stopped.
    *
-   * @param names of the views
-   * @param cut groups that cannot reach each other
+   * @param names the names of those nodes
+   * @param cut the groups of the current partition, if any
    */
   private record Observers(List<String> names, List<List<String>> cut) {
     static Observers of(ClusterViews views) {
@@ -105,8 +105,8 @@ final class PropagationTracker {
     }
 
     /**
-     * Those that can know the change: not the member it is about, none cut off from it, and nobody
-     * who never heard of that member.
+     * Returns the nodes that can learn of the change. This excludes the member concerned, nodes
+     * unaware of that member, and nodes partitioned from the first node that knew.
      */
     List<String> reachable(Rumour rumour) {
       var origin = rumour.known.keySet().iterator().next();
@@ -130,14 +130,13 @@ final class PropagationTracker {
   private final GossipSenders senders;
   private @Nullable Map<String, Object> detection;
 
-  /** Knows who sent a node what it received last. */
+  /** Finds out which node gossiped a change to another. */
   interface GossipSenders {
     /**
-     * Who told a node something.
+     * Returns the node that told {@code node} about a change, or null if unknown.
      *
-     * @param node that knew it at {@code nanos}
-     * @param known who knew it, and since when
-     * @return null if that cannot be said
+     * @param nanos when {@code node} learned of the change
+     * @param known when each node learned of it, by name
      */
     @Nullable String of(String node, long nanos, Map<String, Long> known);
   }
@@ -151,17 +150,17 @@ final class PropagationTracker {
     this.nanoTime = nanoTime;
   }
 
-  /** A node was ended without a goodbye, now. */
+  /** Records when a node was killed, to measure how long detection takes. */
   void killed(String node) {
     killed.put(node, System.nanoTime());
   }
 
-  /** A cut is healed, now: how long the groups need to find each other is measured. */
+  /** Starts timing the recovery from a partition. */
   void healed() {
     recovery.begin();
   }
 
-  /** Fields of the page's state that only all views together know. */
+  /** Processes new changes, and returns the page's fields that combine data from all nodes. */
   synchronized Map<String, Object> update(ClusterViews views, Recorders recorders) {
     views.views().stream()
         .flatMap(
@@ -191,7 +190,10 @@ final class PropagationTracker {
     return described;
   }
 
-  /** An accuser may say that it suspected a member after others have said that it failed. */
+  /**
+   * Returns whether this is a suspicion of a member already reported as failed. The two reports can
+   * arrive in either order.
+   */
   private boolean overtaken(Rumour rumour) {
     var key = rumour.key;
     return key.kind().equals("suspected")
@@ -227,9 +229,12 @@ final class PropagationTracker {
   }
 
   /**
-   * A node whose record of the member says the same already learns nothing new: since a cut, say,
-   * or because it never suspected a member that refutes. Without a record it does not learn of a
-   * departure.
+   * Stops waiting for nodes that will never report the change:
+   *
+   * <ul>
+   *   <li>nodes whose member list already reflects it, for example because of a partition
+   *   <li>for a failure or leave, nodes that do not know the member
+   * </ul>
    */
   private static void settle(Rumour rumour, ClusterViews views) {
     rumour.unaware.clear();
@@ -284,7 +289,10 @@ final class PropagationTracker {
         view -> recorders.of(view).everybodyKnows(rumour.key.node(), details, rumour.lastMillis()));
   }
 
-  /** Who told whom, and how many milliseconds after the first one knew. */
+  /**
+   * Returns one [sender, receiver, delay] entry per node that learned of the change. The delay is
+   * in milliseconds since the first node knew.
+   */
   private List<List<Object>> told(Rumour rumour) {
     return rumour.known.entrySet().stream()
         .sorted(Map.Entry.comparingByValue())

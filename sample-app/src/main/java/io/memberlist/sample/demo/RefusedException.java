@@ -2,7 +2,7 @@ package io.memberlist.sample.demo;
 
 import org.springframework.http.HttpStatus;
 
-/** A command that is not possible now; the message is for the visitor. */
+/** Thrown when a command is refused. The page shows the message to the visitor. */
 final class RefusedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -1,9 +1,10 @@
 /**
- * Further nodes in this process that a visitor of the page may break: add, kill, let leave, pause,
- * slow down, cut off. Exists only while there are demo nodes.
+ * Demo nodes: extra cluster members in this process, which a visitor of the live page can add,
+ * kill, stop, pause, slow down or partition. A node is <em>active</em> unless it is paused or
+ * stopped.
  *
- * <p>Start at {@link io.memberlist.sample.demo.DemoNodes}; faults are made by {@link
- * io.memberlist.sample.demo.DemoTransport}, a wrapper around the real one.
+ * <p>Start at {@link io.memberlist.sample.demo.DemoNodes}. {@link
+ * io.memberlist.sample.demo.DemoTransport} wraps the real transport to inject the faults.
  */
 @NullMarked
 package io.memberlist.sample.demo;
