@@ -54,8 +54,8 @@ public abstract class MemberlistConfigProperties {
 
   /**
    * Name of this node, unique in the cluster, at most 128 bytes. Default: the host name, followed
-   * by the port unless that is 7946, or by a random suffix if the node takes a free port or finds
-   * its name taken.
+   * by the port unless that is 7946, or by a random suffix if the node picks a free port or its
+   * name is already in use.
    */
   private @Nullable String name;
 
@@ -66,8 +66,8 @@ public abstract class MemberlistConfigProperties {
   private @Nullable String label;
 
   /**
-   * Whether packets and streams arrive without the label, because something in front of this node
-   * has checked and removed it.
+   * Whether packets and streams arrive without the label, because something in front of this node,
+   * such as a proxy, has checked and removed it.
    */
   private boolean skipInboundLabelCheck = false;
 
@@ -75,8 +75,8 @@ public abstract class MemberlistConfigProperties {
   private String bindAddr = "0.0.0.0";
 
   /**
-   * Port to listen on over UDP and TCP; 0 picks a free one. If it is not set, the default is taken
-   * and all seeds are loopback addresses with that port, a free one is picked too.
+   * Port to listen on over UDP and TCP; 0 picks a free one. If this is not set, a free port is also
+   * picked when 7946 is in use and all seeds are loopback addresses with port 7946.
    */
   private int bindPort = 7946;
 
@@ -84,13 +84,13 @@ public abstract class MemberlistConfigProperties {
   private @Nullable String advertiseAddr;
 
   /**
-   * Which of this machine's addresses to announce: those in a network such as 10.0.1.0/24, or of an
-   * interface such as eth1. The first matching entry is used. Default: the address by which the
-   * seeds are reached.
+   * Networks, such as 10.0.1.0/24, or interfaces, such as eth1, from which to choose the advertised
+   * address. The first matching entry is used. Default: the local address from which the seeds are
+   * reached.
    */
   private List<String> advertiseNetwork = new ArrayList<>();
 
-  /** Port at which other members reach this node. Default: the bound one. */
+  /** Port at which other members reach this node. Default: the port that the node listens on. */
   private @Nullable Integer advertisePort;
 
   /** Version of the protocol to speak, 1 to 5. Older versions are only for very old members. */
@@ -109,8 +109,8 @@ public abstract class MemberlistConfigProperties {
   private @Nullable Integer indirectChecks;
 
   /**
-   * How often each update is gossiped, multiplied by the number of digits in the cluster size.
-   * Default: 4 (lan), 4 (wan), 2 (local).
+   * Number of times each update is gossiped, per digit of the cluster size. Default: 4 (lan), 4
+   * (wan), 2 (local).
    */
   private @Nullable Integer retransmitMult;
 
@@ -120,7 +120,7 @@ public abstract class MemberlistConfigProperties {
    */
   private @Nullable Integer suspicionMult;
 
-  /** How many times longer a suspicion lasts while nobody else confirms it. */
+  /** Factor by which a suspicion lasts longer while no other member confirms it. */
   private int suspicionMaxTimeoutMult = 6;
 
   /**
@@ -136,8 +136,8 @@ public abstract class MemberlistConfigProperties {
   private @Nullable Duration probeInterval;
 
   /**
-   * How long to wait for an answer before others are asked; less than the probe interval. Default:
-   * 500ms (lan), 3s (wan), 200ms (local).
+   * How long to wait for the answer to a ping before asking other members to ping too. Must be less
+   * than the probe interval. Default: 500ms (lan), 3s (wan), 200ms (local).
    */
   private @Nullable Duration probeTimeout;
 
@@ -186,7 +186,7 @@ public abstract class MemberlistConfigProperties {
   /** Highest version of the application's own protocol that this node understands. */
   private int delegateProtocolMax = 0;
 
-  /** Resolver file with the name servers and the search list for seeds. */
+  /** File with the name servers and search domains for resolving the host names of seeds. */
   private String dnsConfigPath = "/etc/resolv.conf";
 
   /** How many messages from UDP packets may wait in each queue before more are dropped. */
@@ -201,7 +201,7 @@ public abstract class MemberlistConfigProperties {
    */
   private Duration deadNodeReclaimTime = Duration.ofSeconds(10);
 
-  /** Whether to refuse to send to an address without the name of its node. */
+  /** Whether to refuse to send to a destination that has an address but no node name. */
   private boolean requireNodeNames = false;
 
   /**
@@ -217,10 +217,10 @@ public abstract class MemberlistConfigProperties {
   private Duration queueCheckInterval = Duration.ofSeconds(30);
 
   /**
-   * Returns the value of the property that is named like a setting of the node.
+   * Returns the value of the property that corresponds to the given {@link Config} setting.
    *
    * @param setting one of {@link Config#settings()}
-   * @return null to leave it to the preset
+   * @return the value, or null if the preset's default applies
    */
   public @Nullable Object value(String setting) {
     Object value = this;

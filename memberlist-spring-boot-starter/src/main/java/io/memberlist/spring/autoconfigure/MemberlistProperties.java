@@ -42,14 +42,15 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   private boolean restart = true;
 
   /**
-   * Whether the node is a cluster of its own, whatever else is configured: it listens on a free
-   * port of the loopback interface and joins nobody. For an application's own tests.
+   * Whether the node runs alone, regardless of other settings: it listens on a free loopback port
+   * and joins no cluster. Intended for an application's tests.
    */
   private boolean standalone;
 
   /**
-   * Whether only members can reach the gossip port. WebSocket, Spring Cloud Bus, requests, runNow
-   * and the reports of instances to each other then work without a key.
+   * Whether only trusted members can reach the gossip port. If so, the WebSocket relay, Spring
+   * Cloud Bus, cluster requests, runNow and the status reports between instances work without an
+   * encryption key.
    */
   private boolean trustedNetwork;
 
@@ -233,12 +234,12 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     /** How long startup waits with fail-fast. */
     private Duration timeout = Duration.ofSeconds(30);
 
-    /** How many others must have answered, or be known as members, before a join counts. */
+    /** Number of other members that the node must know before a join counts as successful. */
     private int minSeeds = 1;
 
     /**
-     * Whether a member tells the others directly when it joins or leaves, and exchanges its list
-     * once more a second or two after the join, so that nobody is missed.
+     * Whether the node notifies the other members directly when it joins or leaves, and exchanges
+     * member lists again a second or two after joining, so that no member is missed.
      */
     private boolean resync = true;
 
@@ -253,7 +254,10 @@ public class MemberlistProperties extends MemberlistConfigProperties {
       this.seeds = new ArrayList<>(SettingText.seeds(seeds));
     }
 
-    /** Returns the seeds as they were written, so that a malformed one is reported by its index. */
+    /**
+     * Returns the seeds exactly as configured, so that a malformed one can be reported with its
+     * original index.
+     */
     List<String> typedSeeds() {
       return typedSeeds;
     }
@@ -294,22 +298,22 @@ public class MemberlistProperties extends MemberlistConfigProperties {
       return retry;
     }
 
-    /** Pauses between attempts. */
+    /** Back-off between join attempts. */
     public static class Retry {
 
       /** Pause after the first failed attempt. */
       private Duration delay = Duration.ofSeconds(1);
 
-      /** Factor from one pause to the next. */
+      /** Factor by which the pause grows after each failed attempt. */
       private double multiplier = 2.0;
 
-      /** Longest pause. */
+      /** Maximum pause between attempts. */
       private Duration maxDelay = Duration.ofSeconds(30);
 
       /** Each pause varies at random by up to this much. */
       private Duration jitter = Duration.ofMillis(500);
 
-      /** Attempts after the first one. Default: unlimited. */
+      /** Maximum number of attempts after the first one. Default: unlimited. */
       private @Nullable Long maxRetries;
 
       Backoff toBackoff() {
@@ -361,10 +365,13 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   /** Searching for lost members while the node runs. */
   public static class Rejoin {
 
-    /** Whether seeds and failed members are tried again while not alive; heals partitions. */
+    /**
+     * Whether the node keeps trying to reach missing seeds and failed members, which heals
+     * partitions.
+     */
     private boolean enabled = true;
 
-    /** Time between two rounds. */
+    /** Time between rounds of rejoin attempts. */
     private Duration interval = Duration.ofSeconds(30);
 
     /** How long lost members are searched for. */
@@ -413,20 +420,20 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   public static class Detection {
 
     /**
-     * Whether a member counts as dead at once if it closes its standing connection, refuses a new
-     * one and answers no direct or indirect ping.
+     * Whether a member is declared dead at once if it closes its long-lived TCP connection, refuses
+     * a new one and answers no direct or indirect ping.
      */
     private boolean crashEvidence = true;
 
     /**
-     * Whether a suspicion waits for confirmations only from members that are alive. In a small
-     * cluster, this shortens the pause or outage that a member survives.
+     * Whether only live members count towards the confirmations that a suspicion expects. In a
+     * small cluster, a paused or unreachable member is then declared dead sooner.
      */
     private boolean livingAccusers;
 
     /**
-     * Pause after which a silent member is declared dead without waiting for its suspicion to time
-     * out. It never extends a suspicion. Off unless set.
+     * How long a suspected member may stay silent before it is declared dead, without waiting for
+     * the suspicion to time out. It never extends a suspicion. Off unless set.
      */
     private @Nullable Duration maxPause;
 
@@ -485,9 +492,10 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   public static class Channels {
 
     /**
-     * How much may wait for confirmation by slow or silent members, at least 64KB. Beyond that the
-     * oldest messages are dropped, and their receivers are told. Unless it is set, a heap below
-     * 120MB gets an eighth of its size, or what max-size needs.
+     * Maximum total size of the sent messages that members have not yet acknowledged, at least
+     * 64KB. Beyond that, the oldest are dropped and their receivers are notified. If this is not
+     * set and the heap is below 120MB, it is an eighth of the heap, or more if the max-size of
+     * events or requests requires it.
      */
     private DataSize backlogBytes = DataSize.ofMegabytes(32);
 
@@ -563,7 +571,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     /** Whether application events are published. */
     private boolean enabled = true;
 
-    /** Whether user messages are published as MessageReceivedEvent, without a Delegate bean. */
+    /** Whether user messages are published as MessageReceivedEvent if there is no Delegate bean. */
     private boolean messages = true;
 
     /** Number of waiting events at which a warning is logged. */
@@ -594,7 +602,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     }
   }
 
-  /** Health contributor. */
+  /** Settings of the health contributor. */
   public static class Health {
 
     /** Minimum number of members, including this one. With fewer, health is DOWN. */
@@ -622,19 +630,19 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     }
   }
 
-  /** Meters. */
+  /** Settings of the Micrometer meters. */
   public static class Metrics {
 
     /** Naming schemes for meters. */
     public enum Names {
       /** Lower case with dots. */
       STANDARD,
-      /** Key paths of the reference implementation. */
+      /** The metric names of HashiCorp's memberlist. */
       REFERENCE
     }
 
     /**
-     * Names of the meters: standard (lower case with dots) or reference (the key paths of
+     * Names of the meters: standard (lower case with dots) or reference (the metric names of
      * HashiCorp's memberlist).
      */
     private Names names = Names.STANDARD;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
-/** Properties {@code memberlist.cache-eviction.*}: removals from caches on all members. */
+/** Properties {@code memberlist.cache-eviction.*}: sharing cache evictions between instances. */
 @ConfigurationProperties("memberlist.cache-eviction")
 public class MemberlistCacheEvictionProperties implements CheckedProperties {
 
@@ -21,15 +21,16 @@ public class MemberlistCacheEvictionProperties implements CheckedProperties {
   private Set<String> caches = new LinkedHashSet<>();
 
   /**
-   * Exact names of the caches that stay on this instance, because they are the only store of
-   * something, such as counters, codes or revoked tokens. A shared cache may be emptied at any
+   * Exact names of the caches whose evictions are not shared, because they hold the only copy of
+   * their data, such as counters, codes or revoked tokens. A shared cache may be emptied at any
    * time.
    */
   private Set<String> exclude = new LinkedHashSet<>();
 
   /**
-   * Bean names of cache managers whose store all instances use, so that receivers leave their
-   * caches alone. Redis, Hazelcast and Couchbase are recognised without it.
+   * Bean names of cache managers whose store is shared by all instances. Evictions received from
+   * other instances are not applied to their caches. Redis, Hazelcast and Couchbase are recognised
+   * automatically.
    */
   private Set<String> sharedStoreManagers = new LinkedHashSet<>();
 

@@ -31,12 +31,12 @@ public class MemberlistClusterEventsProperties implements CheckedProperties {
   private List<String> basePackages = new ArrayList<>();
 
   /**
-   * Largest event in the old format of this library's earliest releases that this instance passes
-   * on by gossip. The value is clamped to between 1KB and 1500B.
+   * Maximum size of an event that this instance forwards by gossip. Applies only to the old event
+   * format of this library's earliest releases. The value is clamped to between 1KB and 1500B.
    */
   private DataSize maxGossipSize = DataSize.ofKilobytes(1);
 
-  /** Largest encoded event. No event above 20 MB can be sent. */
+  /** Maximum size of an encoded event. No event above 20 MB can be sent. */
   private DataSize maxSize = DataSize.ofMegabytes(1);
 
   /**
@@ -49,16 +49,17 @@ public class MemberlistClusterEventsProperties implements CheckedProperties {
   private boolean publishLocally = true;
 
   /**
-   * Whether a member that cannot receive today's event format gets events in the old format of this
-   * library's earliest releases. A Go program with compression on never does. Default: if the
-   * member announces an application name, has the same tag names as this instance, or has sent such
-   * an event.
+   * Whether members that cannot receive the current event format are sent events in the old format
+   * of this library's earliest releases. Go programs with compression on are never sent any.
+   * Default: true for a member that announces an application name, has the same tag names as this
+   * instance, or has sent such an event.
    */
   private @Nullable Boolean sendToOldMembers;
 
   /**
-   * Whether Reactor gets the hooks with which ClusterEventPublisher finds reactive transactions.
-   * Default: if a bean obtains that publisher and reactive transactions are possible.
+   * Whether to install the Reactor hooks that let ClusterEventPublisher detect reactive
+   * transactions. Default: true if a bean obtains that publisher and reactive transactions are
+   * possible.
    */
   private @Nullable Boolean reactorHooks;
 

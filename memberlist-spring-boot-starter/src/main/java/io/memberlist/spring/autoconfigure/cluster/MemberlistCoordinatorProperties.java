@@ -7,25 +7,33 @@ import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
-/** Properties {@code memberlist.coordinator.*}: one instance of the application among several. */
+/**
+ * Properties {@code memberlist.coordinator.*}: choosing the instance that runs cluster-wide jobs.
+ */
 @ConfigurationProperties("memberlist.coordinator")
 public class MemberlistCoordinatorProperties implements CheckedProperties {
 
-  /** How long there is no coordinator after startup or after the coordinator has failed. */
+  /**
+   * How long to wait before a coordinator is chosen, after startup or after the coordinator has
+   * failed.
+   */
   private Duration settleTime = Duration.ofSeconds(5);
 
   /** Minimum number of instances that the coordinator must reach, itself included. */
   private int minMembers = 1;
 
-  /** How long an instance that stops waits for its running jobs before it hands them over. */
+  /**
+   * How long a stopping instance waits for its running jobs to finish before another instance takes
+   * them over.
+   */
   private Duration handOverTimeout = Duration.ofSeconds(15);
 
   /** How late a missed run of a cron job, or a deferred call, may still start. */
   private Duration maxLateness = Duration.ofMinutes(10);
 
   /**
-   * How long after startup an instance holds scheduled jobs back while it has reached none of the
-   * other members that its seeds name. 0 switches that off.
+   * How long after startup an instance holds back its scheduled jobs while its seeds point to other
+   * members but it has reached none of them; 0 disables the wait.
    */
   private Duration joinWait = Duration.ofMinutes(1);
 

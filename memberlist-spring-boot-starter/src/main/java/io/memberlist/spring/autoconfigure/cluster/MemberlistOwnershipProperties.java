@@ -18,12 +18,15 @@ public class MemberlistOwnershipProperties {
   private Duration takeoverDelay = Duration.ofSeconds(1);
 
   /**
-   * Minimum number of instances, this one included, that must be reachable for it to own keys. With
-   * more than half of them, only one side of a partition has owners.
+   * Minimum number of instances, this one included, that must be reachable for it to own keys. If
+   * this is more than half of all instances, only one side of a partition can own keys.
    */
   private int minMembers = 1;
 
-  /** Request header by whose value the load balancer sends a call to the owner of that key. */
+  /**
+   * Name of a request header whose value is a key. The load balancer sends the request to the
+   * instance that owns that key.
+   */
   private @Nullable String routingHeader;
 
   public Duration getTakeoverDelay() {
@@ -50,7 +53,10 @@ public class MemberlistOwnershipProperties {
     this.routingHeader = routingHeader;
   }
 
-  /** These properties are no bean, so that only an application that uses them binds them. */
+  /**
+   * Throws if a property is invalid. This class does not implement {@code CheckedProperties}
+   * because it is not a bean: it is bound only if the application uses ownership.
+   */
   void check() {
     var violations =
         new PropertyViolations("memberlist.ownership.")

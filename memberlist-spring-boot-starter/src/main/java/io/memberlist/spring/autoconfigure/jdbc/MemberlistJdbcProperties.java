@@ -23,10 +23,10 @@ public class MemberlistJdbcProperties implements CheckedProperties {
   /** Name of the table, which may include a schema. */
   private String tableName = DEFAULT_TABLE_NAME;
 
-  /** How long a row is valid. Each instance renews its own three times within this time. */
+  /** How long a row is valid. Each instance renews its row three times within this time. */
   private Duration expiry = Duration.ofSeconds(20);
 
-  /** The values that Spring Boot's own {@code initialize-schema} properties have. */
+  /** Where a missing table is created, as in Spring Boot's {@code initialize-schema} properties. */
   public enum InitializeSchema {
     /** In every database. */
     ALWAYS,

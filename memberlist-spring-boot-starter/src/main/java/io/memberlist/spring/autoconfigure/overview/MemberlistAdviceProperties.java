@@ -4,55 +4,64 @@ import java.util.ArrayList;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
-/** Properties {@code memberlist.advice.*}: what the application still does per instance. */
+/**
+ * Properties {@code memberlist.advice.*}: the advice, a log message that lists what may break when
+ * the application runs as several instances.
+ */
 @ConfigurationProperties("memberlist.advice")
 public class MemberlistAdviceProperties {
 
-  /** Whether to say what the application still does per instance, once there is a second one. */
+  /**
+   * Whether to log advice when a second instance appears. The advice lists state and jobs that are
+   * still local to each instance.
+   */
   private boolean enabled = true;
 
-  /** Whether the advice names HTTP sessions in memory. */
+  /** Whether the advice reports HTTP sessions that are kept in memory. */
   private boolean sessions = true;
 
-  /** Whether the advice names SockJS. */
+  /** Whether the advice reports the use of SockJS. */
   private boolean sockjs = true;
 
-  /** Whether the advice names scheduled methods that run on every instance. */
+  /** Whether the advice reports scheduled methods that run on every instance. */
   private boolean scheduled = true;
 
-  /** Whether the advice names local caches that are not shared. */
+  /** Whether the advice reports local caches that are not shared. */
   private boolean caches = true;
 
-  /** Whether the advice names a simple STOMP broker without the relay. */
+  /**
+   * Whether the advice reports a simple STOMP broker whose messages are not relayed to other
+   * instances.
+   */
   private boolean broker = true;
 
-  /** Whether the advice names a missing key. */
+  /** Whether the advice reports a missing encryption key. */
   private boolean encryption = true;
 
-  /** Whether the advice names a missing application name. */
+  /** Whether the advice reports a missing application name. */
   private boolean applicationName = true;
 
-  /** Whether the advice names an embedded database. */
+  /** Whether the advice reports an embedded database. */
   private boolean database = true;
 
-  /** Whether the advice names classes that schedule jobs in code. */
+  /** Whether the advice reports classes that schedule jobs in code. */
   private boolean scheduledInCode = true;
 
-  /** Whether the advice names Quartz schedulers that have jobs and are not clustered. */
+  /** Whether the advice reports Quartz schedulers that have jobs and are not clustered. */
   private boolean quartz = true;
 
   /**
-   * Whether the advice names the application's own Caffeine, Guava and Ehcache caches, and its own
-   * CacheManager classes.
+   * Whether the advice reports the application's own Caffeine, Guava and Ehcache caches, and its
+   * own CacheManager classes.
    */
   private boolean ownCaches = true;
 
-  /** Whether the advice names handlers that return an SseEmitter. */
+  /** Whether the advice reports handlers that return an SseEmitter. */
   private boolean sse = true;
 
   /**
-   * Jobs, caches and beans that the advice leaves out, by the names that it prints. The name of a
-   * class also stands for its methods and fields.
+   * Names of jobs, caches and beans to omit from the advice, exactly as it prints them. A class
+   * name also covers the methods and fields of that class.
    */
   private List<String> ignore = new ArrayList<>();
 
