@@ -12,8 +12,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Matches if a property names a file. In a build ahead of time it always matches, because the file
- * may be named at run time; the bean's method must return null if it is not.
+ * Matches if a property names a file. It always matches during AOT processing, because the property
+ * may be set at run time. The bean method must return null if no file is named then.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
@@ -32,7 +32,10 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
       return FrozenSettings.isBuilding() || isNamed(context.getEnvironment(), property);
     }
 
-    /** The value {@code false} counts as no file, so that a test can override a path. */
+    /**
+     * Returns whether the property is set. The value {@code false} counts as unset, so that a test
+     * can override a path.
+     */
     static boolean isNamed(Environment environment, String property) {
       return !environment.getProperty(property, "false").equalsIgnoreCase("false");
     }

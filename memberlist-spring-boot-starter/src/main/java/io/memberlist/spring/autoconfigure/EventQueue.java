@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A queue of consecutively numbered events awaiting publication, shared by the lifecycle beans,
- * which must not depend on one another. A backlog is logged. If it grows large, further membership
- * changes are held in the node, which coalesces those that cancel out.
+ * A queue of consecutively numbered events awaiting publication. The lifecycle beans share it so
+ * that they need not depend on one another. A backlog is logged. When the queue is full, further
+ * membership changes wait in the node, which coalesces those that cancel out.
  *
  * @hidden
  */
@@ -28,7 +28,10 @@ public final class EventQueue {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.events");
   private static final int DEFAULT_CAPACITY = 8192;
 
-  /** How long a change waits for room. Bounded, because a listener may be waiting for the node. */
+  /**
+   * How long a membership change waits for space in the queue. The wait is limited because a
+   * listener may be waiting for the node.
+   */
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
   /**
@@ -40,8 +43,8 @@ public final class EventQueue {
   public interface EventFactory extends Function<EventOrigin, MemberlistEvent> {}
 
   /**
-   * An event that is created on delivery: the node bean may not exist yet when it is queued, and
-   * the caller must not wait for it.
+   * A queued event. The event object is created only on delivery, because it needs the node bean,
+   * which may not exist yet and which the queueing thread must not wait for.
    */
   record PendingEvent(long sequence, Instant at, EventFactory event) {
     MemberlistEvent create(Memberlist source) {
@@ -87,7 +90,10 @@ public final class EventQueue {
     add(event);
   }
 
-  /** Adds an event without waiting for room, unless events are disabled or have ended. */
+  /**
+   * Adds an event even if the queue is full. Does nothing if events are disabled or after {@link
+   * #addLast}.
+   */
   public synchronized void add(EventFactory event) {
     if (!enabled || ended) {
       return;
@@ -101,13 +107,16 @@ public final class EventQueue {
     warned = backlog;
   }
 
-  /** Adds the last event of an application that closes, whose node may run for a while yet. */
+  /**
+   * Adds the final event when the application closes. Later events are ignored, although the node
+   * may keep running for a while.
+   */
   synchronized void addLast(EventFactory event) {
     add(event);
     ended = true;
   }
 
-  /** Returns whether the application is to hear no more of its node. */
+  /** Returns whether the final event has been added with {@link #addLast}. */
   boolean hasEnded() {
     return ended;
   }

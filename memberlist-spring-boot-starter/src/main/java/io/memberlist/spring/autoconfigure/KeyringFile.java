@@ -126,7 +126,7 @@ public final class KeyringFile {
   }
 
   /**
-   * Writes the keys for a rotation, which must not go on without them.
+   * Writes the keys for a key rotation, which must not continue unless they are saved.
    *
    * @throws IOException if they were not written; the message names the file and the remedy
    */

@@ -55,7 +55,7 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
   /**
    * Does nothing.
    *
-   * @deprecated each feature looks for its listeners and handlers itself
+   * @deprecated no longer needed, because each feature finds its own listeners and handlers
    */
   @Deprecated(since = "1.0")
   @Override
@@ -83,7 +83,7 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
   @Nullable PeersFile memberlistPeersFile(
       MemberlistProperties properties, Environment environment) {
     var file = properties.getRejoin().getPeersFile();
-    // The file is null for a variable without a value.
+    // The file is null if the property is empty, as with an environment variable without a value.
     return file != null && OnFile.isNamed(environment, PEERS_FILE) ? new PeersFile(file) : null;
   }
 
@@ -99,7 +99,7 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
     return KeyringFile.of(properties, environment);
   }
 
-  /** The announcement is never lazy, because it must exist before the node starts. */
+  /** This bean is never lazy, because it must exist before the node starts. */
   @Bean
   @Lazy(false)
   @ConditionalOnMissingBean
@@ -122,7 +122,7 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
 
   @Bean
   UnusedKeyWarning memberlistUnusedKeyWarning(ConfigurableApplicationContext context) {
-    // The related warnings get no bean of their own, because each bean delays every start.
+    // OwnWiringWarnings is registered here and not as a bean, because every bean slows startup.
     context.addApplicationListener(new OwnWiringWarnings(context));
     return new UnusedKeyWarning(context);
   }
@@ -176,10 +176,10 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
     var config =
         factory.build(builder, others.flatMap(other -> other.violations().stream()).toList());
     if (keyProblem != null) {
-      throw keyProblem; // reported only if no other property is invalid
+      throw keyProblem; // An invalid key is reported only if all other properties are valid.
     }
     tags.requireNoneReserved();
-    // The check runs in the background, because it would delay startup by a few milliseconds.
+    // PropertyAdvice runs in the background, because it would add a few milliseconds to startup.
     WorkerThreads.of(environment, factory.name(), "advice")
         .newThread(() -> PropertyAdvice.log(environment))
         .start();
@@ -197,7 +197,10 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
     return new MemberlistEventPublisher(memberlist, publisher, queue);
   }
 
-  /** Defines the node and its lifecycle. A node that the application defines is only observed. */
+  /**
+   * Defines the node and its lifecycle, unless the application defines its own node, which the
+   * starter then only observes.
+   */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnMissingBean(Memberlist.class)
   static final class NodeConfiguration {
@@ -213,14 +216,16 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
         ObjectProvider<MemberlistLifecycle> lifecycle,
         ObjectProvider<NodeDecorator> decorators,
         ConfigurableBeanFactory beans) {
-      board.expectStart(properties.isAutoStartup()); // A @PostConstruct method may publish.
+      // This is set early, because a @PostConstruct method may already publish a cluster event.
+      board.expectStart(properties.isAutoStartup());
       var complete =
           DelegateBeans.withStarterDelegates(
               config,
               publisher.getIfAvailable(),
               MemberlistLifecycle.restartOnFailure(lifecycle),
               queue::hasEnded);
-      // The node's threads keep this loader. The caller has Tomcat's if a filter injects the node.
+      // The node's threads inherit the context class loader, so use the application's. The
+      // current one is Tomcat's if a servlet filter injects the node.
       var node = Guard.withClassLoader(beans.getBeanClassLoader(), () -> Memberlist.of(complete));
       for (var decorator : decorators.orderedStream().toList()) {
         node = decorator.apply(node);

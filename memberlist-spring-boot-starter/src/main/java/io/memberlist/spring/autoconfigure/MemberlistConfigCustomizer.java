@@ -6,6 +6,6 @@ import io.memberlist.Config;
 @FunctionalInterface
 public interface MemberlistConfigCustomizer {
 
-  /** Called once for each application context. */
+  /** Customizes the builder. Called once for each application context. */
   void customize(Config.Builder builder);
 }

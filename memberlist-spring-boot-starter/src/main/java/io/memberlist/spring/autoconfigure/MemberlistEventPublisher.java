@@ -52,7 +52,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
   private final ApplicationEventPublisher publisher;
   private final EventQueue queue;
 
-  /** The last published state of each node, kept until the node is reaped. */
+  /** The last published state of each member, by name, kept until the member is reaped. */
   private final Map<String, Published> lastPublished = new ConcurrentHashMap<>();
 
   private final AtomicLong messageSequence = new AtomicLong();
@@ -223,7 +223,10 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
     started.start();
   }
 
-  /** A restarted node keeps its own name but forgets the other members. */
+  /**
+   * Drops the saved state of members that the node no longer knows, as after a restart. The local
+   * member's state is kept.
+   */
   private void forgetUnknownNodes(Memberlist source) {
     lastPublished
         .keySet()
@@ -261,7 +264,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
       setDaemon(true);
     }
 
-    /** Continues with the next event whatever a listener throws. */
+    /** Delivers events until stopped, and continues with the next one if a listener throws. */
     @Override
     public void run() {
       while (!abandoned) {
@@ -272,9 +275,9 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
           }
           deliver(next.get());
         } catch (InterruptedException e) {
-          // a listener left the interrupt flag set; a real stop sets abandoned first
+          // Either a listener left the interrupt flag set, or drainAndStop() has set abandoned.
         } catch (Throwable e) {
-          // not enough memory even to log the failure
+          // Logging the failure has failed too, for lack of memory. Go on with the next event.
         }
       }
     }

@@ -9,7 +9,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Reports the ports of the application's web server and of the actuator's to the announcement.
+ * Passes the ports of the main and management web servers to the service announcement.
  *
  * @deprecated {@link ServiceAnnouncement} reads both ports from the environment; retained for
  *     applications that inject this bean
@@ -31,7 +31,7 @@ public final class MemberlistWebServerPorts
     this.context = context;
   }
 
-  /** Handles the server of this context, and that of the actuator's child context. */
+  /** Reports the port if the server belongs to this context or to the actuator's child context. */
   @Override
   public void onApplicationEvent(WebServerInitializedEvent event) {
     var source = event.getApplicationContext();

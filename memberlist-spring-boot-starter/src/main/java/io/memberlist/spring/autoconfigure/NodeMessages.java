@@ -26,6 +26,9 @@ public interface NodeMessages {
     return false;
   }
 
-  /** Signals that the named Delegate bean handles messages, so the other methods are not called. */
+  /**
+   * Tells this handler that it will not be used, because the named Delegate bean handles messages
+   * instead.
+   */
   void replacedByDelegate(String bean);
 }

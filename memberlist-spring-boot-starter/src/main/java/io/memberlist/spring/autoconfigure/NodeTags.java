@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The tags this node announces: application tags, which may change while the node runs, and those
- * the starter adds. A change is announced by {@link io.memberlist.Memberlist#updateNode}. If that
- * refuses the tags, it undoes all changes to the application tags since the last announcement.
+ * The tags that this node announces: application tags, which may change while the node runs, and
+ * tags that the starter adds. Call {@link io.memberlist.Memberlist#updateNode} to announce a
+ * change. If that call rejects the tags, all changes to the application tags since the last
+ * announcement are undone.
  *
  * <p>Thread-safe.
  */
@@ -108,15 +109,18 @@ public final class NodeTags {
   }
 
   /**
-   * Sets the node on whose clock a change that is not announced causes a warning. It must not be a
-   * simulated node: the warning is scheduled under this monitor, which can deadlock with the
-   * simulator's lock.
+   * Sets the node that schedules the warning about tag changes that were not announced. It must not
+   * be a simulated node, because the warning is scheduled while holding this object's monitor,
+   * which can deadlock with the simulator's lock.
    */
   synchronized void announcedBy(Memberlist node) {
     watched = node;
   }
 
-  /** Starts the warning's timer at the first unannounced change, and cancels it if none is left. */
+  /**
+   * Schedules the warning at the first unannounced change, and cancels it once no such change
+   * remains.
+   */
   private void updateWarning() {
     boolean announced = accepted == null || accepted.equals(application);
     if (announced && warning != null) {
@@ -151,14 +155,17 @@ public final class NodeTags {
     return value == null ? before != null : !value.equals(before);
   }
 
-  /** Like {@link #announce}, for a tag that is left out while the others leave no room for it. */
+  /**
+   * Like {@link #announce}, but the tag is omitted while it would exceed the metadata size limit.
+   */
   public synchronized boolean announceIfRoom(String name, @Nullable String value) {
     var before = value == null ? optional.remove(name) : optional.put(name, value);
     return !Objects.equals(before, value);
   }
 
   /**
-   * Applies what has changed in {@code memberlist.tags}, and keeps the application's other changes.
+   * Applies the changes in a refreshed {@code memberlist.tags}. Changes that the application has
+   * made to other tags are kept.
    *
    * @return whether anything changed
    * @throws NodeMetadataException if a name is reserved or the tags do not fit; nothing changes
@@ -188,7 +195,8 @@ public final class NodeTags {
   }
 
   /**
-   * Checks that the tags fit, also when the application has to announce that it refuses traffic.
+   * Checks that the tags fit into the metadata, including the tag that is added while the
+   * application refuses traffic.
    *
    * @throws NodeMetadataException if they do not
    */
@@ -235,8 +243,9 @@ public final class NodeTags {
   }
 
   /**
-   * Returns the metadata for an announcement. If they are refused, the application's tags return to
-   * those of the last one, so that they do not block the next, which may say that it is unready.
+   * Returns the metadata for an announcement. If the supplier rejects the tags, this restores the
+   * last accepted application tags, so that the rejected ones cannot block a later announcement
+   * such as a change of readiness.
    */
   synchronized byte[] acceptOrUndo(Supplier<byte[]> metadata) {
     try {

@@ -4,11 +4,11 @@ import java.util.List;
 
 /**
  * A source of members to join in addition to {@code memberlist.join.seeds}. Beans of this type are
- * queried before every join and rejoin attempt, and every second while a seed that has just gone is
- * searched for.
+ * queried before every join and rejoin attempt, and up to once a second for two minutes after a
+ * member has left, failed or become suspect.
  *
- * <p>Each answer replaces the earlier ones, because the address of a former seed may go to another
- * cluster. An exception or an empty list may mean an outage, and withdraws no seed.
+ * <p>Each result replaces the earlier ones, because another cluster may reuse the address of a
+ * former seed. An exception or an empty list may indicate an outage, so it removes no earlier seed.
  */
 @FunctionalInterface
 public interface SeedProvider {

@@ -10,13 +10,16 @@ import java.util.Objects;
 import org.springframework.boot.autoconfigure.preinitialize.BackgroundPreinitializer;
 
 /**
- * Loads and verifies the classes that every start of a node needs, on Boot's thread for that
- * purpose while the application reads its configuration: most of what a start costs. A disabled
- * starter loads nothing.
+ * Preloads and verifies the classes that a node needs to start, because that is most of its startup
+ * time. Runs on Spring Boot's background preinitializer thread, and does nothing if the starter is
+ * disabled.
  */
 final class StartClasses implements BackgroundPreinitializer {
 
-  /** In the order in which they are needed; {@code StartClassesTest} writes it. */
+  /**
+   * The resource that lists the classes in order of first use. {@code StartClassesTest} generates
+   * it.
+   */
   static final String LIST = "META-INF/memberlist/start.classes";
 
   private final ClassLoader loader;
@@ -41,15 +44,16 @@ final class StartClasses implements BackgroundPreinitializer {
         load(name);
       }
     }
-    var unused = Memberlist.of(Config.lan().name("a").build()); // the first one is slowest
+    // Create a throwaway node as a warm-up, because the first one is the slowest to create.
+    var unused = Memberlist.of(Config.lan().name("a").build());
   }
 
-  /** Asking for the constructors verifies the class without initializing it. */
+  /** Loads a class. Asking for its constructors makes the JVM verify it without initializing it. */
   private void load(String name) {
     try {
       var unused = Class.forName(name, false, loader).getDeclaredConstructors();
     } catch (ClassNotFoundException | LinkageError e) {
-      // needs a library that is not there; then nobody else will need it
+      // The class needs a library that is missing, so the application will not use it either.
     }
   }
 }

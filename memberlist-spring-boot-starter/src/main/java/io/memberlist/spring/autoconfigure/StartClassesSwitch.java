@@ -8,8 +8,8 @@ import org.springframework.core.convert.ConversionException;
 import org.springframework.core.env.Environment;
 
 /**
- * Tells {@code StartClasses} whether the starter is enabled. Spring Boot gives a preinitializer no
- * environment, and runs it once in a JVM, so the answer is static.
+ * Tells {@code StartClasses} whether the starter is enabled. The flag is static, because Spring
+ * Boot runs a preinitializer once per JVM and gives it no environment.
  */
 final class StartClassesSwitch
     implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
@@ -35,7 +35,7 @@ final class StartClassesSwitch
     try {
       on = environment.getProperty("memberlist.enabled", Boolean.class, true);
     } catch (ConversionException | IllegalArgumentException e) {
-      on = false; // The auto-configuration's condition reports the value.
+      on = false; // The auto-configuration's condition reports the invalid value.
     }
   }
 }

@@ -15,7 +15,8 @@ final class ActuatorPath {
   private ActuatorPath() {}
 
   /**
-   * Returns the context path and base path, or null if that is the default or there is no actuator.
+   * Returns the context path and base path, or null if together they are {@code /actuator} or there
+   * is no actuator.
    *
    * @param context the context of a web application
    * @param separatePort whether the actuator has a web server of its own

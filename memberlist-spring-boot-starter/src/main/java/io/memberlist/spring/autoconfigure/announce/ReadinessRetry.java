@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Schedules a further attempt to start a {@link ReadinessGroup} that has got no thread. The timer
- * is the node's, whose channels wait for a worker by themselves.
+ * Retries starting a {@link ReadinessGroup} whose thread could not be created. It uses a timer of
+ * one of the node's channels, which waits if no worker thread is available.
  */
 final class ReadinessRetry {
 
@@ -20,7 +20,10 @@ final class ReadinessRetry {
 
   private volatile @Nullable Channel timers;
 
-  /** The caller must hold no monitor, because a simulated node takes the simulator's lock here. */
+  /**
+   * Schedules the attempt after a pause. The caller must not hold a monitor, because a simulated
+   * node takes the simulator's lock here.
+   */
   void schedule(Memberlist node, Runnable attempt) {
     try {
       var open = timers;

@@ -18,11 +18,12 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Auto-configuration for health and the meters of caches on Spring Boot 3.5, whose types for them
- * have other names than in Spring Boot 4.
+ * Auto-configuration for health and cache metrics on Spring Boot 3.5, where the required types have
+ * different names than in Spring Boot 4.
  */
 @AutoConfiguration(after = MemberlistCacheEvictionAutoConfiguration.class)
-@ConditionalOnClass(name = "org.springframework.boot.BootstrapRegistry") // moved in Spring Boot 4
+// Only Spring Boot 3 has a class of this name.
+@ConditionalOnClass(name = "org.springframework.boot.BootstrapRegistry")
 public final class MemberlistBoot3AutoConfiguration {
 
   MemberlistBoot3AutoConfiguration() {}

@@ -29,7 +29,8 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * Auto-configuration for working with the rest of Spring Cloud: another service registry, a refresh
- * of the properties, and a missing load balancer. It comes last, so that it sees their beans.
+ * of the properties, and a missing load balancer. It is ordered last, so that its conditions see
+ * Spring Cloud's beans.
  */
 @AutoConfiguration(after = MemberlistInstancesAutoConfiguration.class)
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)

@@ -79,7 +79,7 @@ public final class MemberlistInstancesAutoConfiguration {
     return new Heartbeats(instances, publisher, config == null ? "mock" : config.name());
   }
 
-  /** Spring Cloud needs a single registration, so that of another registry takes precedence. */
+  /** This bean yields to another registry's registration, because Spring Cloud expects only one. */
   @Bean
   @Fallback
   @ConditionalOnMissingBean(Registration.class)

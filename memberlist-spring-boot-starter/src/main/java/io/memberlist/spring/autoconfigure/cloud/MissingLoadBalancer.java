@@ -15,7 +15,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.ClassUtils;
 
-/** Warns an application that calls services by name, but has nothing that resolves the names. */
+/** Logs a warning if the application calls services by name but has no load balancer. */
 final class MissingLoadBalancer implements InitializingBean {
 
   @Override

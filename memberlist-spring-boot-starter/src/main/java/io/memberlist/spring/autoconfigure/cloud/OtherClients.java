@@ -17,7 +17,9 @@ import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.context.ConfigurableApplicationContext;
 import reactor.core.publisher.Flux;
 
-/** Finds the discovery clients of other registries, and caches each as Spring Cloud would. */
+/**
+ * Finds the discovery clients of other registries, and caches their results as Spring Cloud would.
+ */
 final class OtherClients {
 
   private final ConfigurableApplicationContext context;
@@ -27,7 +29,10 @@ final class OtherClients {
     this.context = context;
   }
 
-  /** Returns the registries, through their reactive clients only if there are no blocking ones. */
+  /**
+   * Returns the other registries. Their reactive clients are used only if there is no blocking
+   * client.
+   */
   static List<Registry> of(ConfigurableApplicationContext context) {
     var found = new OtherClients(context);
     var environment = context.getEnvironment();
@@ -54,7 +59,8 @@ final class OtherClients {
 
   private void add(int order, ServiceInstanceListSupplier supplier) {
     if (context.getBeanProvider(LoadBalancerCacheManager.class).getIfAvailable() == null) {
-      registries.add(new Registry(order, supplier)); // Spring Cloud would warn for each registry.
+      // Skip withCaching(), which would warn of the missing cache manager for each registry.
+      registries.add(new Registry(order, supplier));
       return;
     }
     var base = registries.isEmpty() ? supplier : new OwnCacheKey(supplier, registries.size());
@@ -62,7 +68,10 @@ final class OtherClients {
     registries.add(new Registry(order, cached));
   }
 
-  /** Spring Cloud's cache is keyed by the service id, which all registries have in common. */
+  /**
+   * Gives a registry its own cache key. Spring Cloud's cache is keyed by service id, which is the
+   * same for all registries.
+   */
   private static final class OwnCacheKey extends DelegatingServiceInstanceListSupplier {
     private final int number;
 

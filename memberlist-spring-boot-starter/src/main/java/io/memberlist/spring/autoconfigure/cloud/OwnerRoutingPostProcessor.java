@@ -10,7 +10,9 @@ import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.StringUtils;
 
-/** Wraps the supplier of a service in an {@link OwnerRouting} if a routing header is configured. */
+/**
+ * Wraps a service's instance supplier in an {@link OwnerRouting} if a routing header is configured.
+ */
 final class OwnerRoutingPostProcessor implements BeanPostProcessor {
 
   private final ApplicationContext context;
@@ -21,7 +23,7 @@ final class OwnerRoutingPostProcessor implements BeanPostProcessor {
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    // The supplier for retries only wraps another one, which has already been here.
+    // Skip the retry-aware supplier, because the supplier that it wraps is already processed.
     if (!(bean instanceof ServiceInstanceListSupplier supplier)
         || bean instanceof RetryAwareServiceInstanceListSupplier) {
       return bean;

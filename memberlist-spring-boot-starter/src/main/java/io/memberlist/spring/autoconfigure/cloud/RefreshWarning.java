@@ -23,8 +23,9 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.Environment;
 
 /**
- * Names the keys and settings that a refresh has changed, since a running node keeps its own. It
- * compares values, because the event does not list a property whose placeholder has changed.
+ * Warns if a refresh has changed encryption keys or settings, because a running node does not apply
+ * them. It compares values, because the event does not list a property that changed only through a
+ * placeholder.
  */
 final class RefreshWarning
     implements ApplicationListener<EnvironmentChangeEvent>, AopInfrastructureBean {
@@ -38,7 +39,10 @@ final class RefreshWarning
   private final Map<String, String> atStartup;
   private Map<String, String> previous;
 
-  /** Spring creates a lazy listener before it calls any, so the properties are not rebound yet. */
+  /**
+   * Records the startup values. Although this bean is lazy, the properties have not been rebound
+   * yet, because Spring creates all listeners of an event before it calls any.
+   */
   RefreshWarning(Memberlist memberlist, MemberlistProperties properties, Environment environment) {
     this.memberlist = memberlist;
     this.environment = environment;
@@ -49,7 +53,8 @@ final class RefreshWarning
   @Override
   public synchronized void onApplicationEvent(EnvironmentChangeEvent event) {
     var now = bind();
-    var again = bind(); // A value with ${random.uuid} differs each time, without having changed.
+    // Bind twice to recognise values such as ${random.uuid}, which differ on every binding.
+    var again = bind();
     var keys = new TreeSet<String>();
     var settings = new TreeSet<String>();
     now.forEach(
@@ -61,7 +66,7 @@ final class RefreshWarning
         });
     previous = now;
     if (event.getKeys() != null && event.getKeys().contains(KeyringFile.PROPERTY)) {
-      keys.add(KeyringFile.PROPERTY); // A bound resource has no comparable text.
+      keys.add(KeyringFile.PROPERTY); // A bound Resource cannot be compared as text.
     }
     if (!keys.isEmpty()) {
       log.warn(
@@ -85,14 +90,17 @@ final class RefreshWarning
     }
   }
 
-  /** Takes the values as text, because rebinding changes a bean's lists in place. */
+  /** Returns the values as strings, because rebinding changes a bean's lists in place. */
   private static Map<String, String> values(MemberlistProperties properties) {
     return Stream.concat(
             Config.settings().stream(), Stream.of("preset", "standalone", "encryption.keys"))
         .collect(toMap(name -> name, name -> String.valueOf(properties.value(name))));
   }
 
-  /** After a change at run time, such as a key rotation, the properties only catch up. */
+  /**
+   * Returns whether the node already uses the value, as when the properties are updated after a key
+   * rotation.
+   */
   private boolean isInUse(String name, String value) {
     var keys =
         memberlist.keyring().map(Keyring::keys).orElse(List.of()).stream()

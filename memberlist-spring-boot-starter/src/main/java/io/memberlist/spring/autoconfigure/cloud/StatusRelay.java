@@ -11,9 +11,9 @@ import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.core.NativeDetector;
 
 /**
- * Tells the cluster at once of a status that is set in another registry, which is the one that
- * Spring Cloud's {@code serviceregistry} endpoint writes to. Where that bean cannot be subclassed,
- * the status follows at the other registry's next heartbeat.
+ * Proxies another service registry so that a status set in it is announced to the cluster at once.
+ * Spring Cloud's {@code serviceregistry} endpoint writes to that registry. If the bean cannot be
+ * subclassed, the status is announced at that registry's next heartbeat.
  */
 final class StatusRelay implements BeanPostProcessor {
 
@@ -43,7 +43,7 @@ final class StatusRelay implements BeanPostProcessor {
           return result;
         };
     var proxy = new ProxyFactory(bean);
-    proxy.setProxyTargetClass(true); // Eureka's own beans inject the registry by its class
+    proxy.setProxyTargetClass(true); // Eureka's own beans inject the registry by its class.
     proxy.addAdvice(relay);
     return proxy.getProxy(bean.getClass().getClassLoader());
   }

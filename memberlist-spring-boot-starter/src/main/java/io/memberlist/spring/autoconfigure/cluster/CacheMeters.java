@@ -16,7 +16,10 @@ import org.springframework.beans.factory.BeanFactory;
 /** Registers the meters of shared caches, and removes them when the context closes. */
 final class CacheMeters implements MeterBinder, AutoCloseable {
 
-  /** The bean of the cluster's other meters. Excluding or replacing it switches these off too. */
+  /**
+   * Name of the bean for the other cluster meters. Excluding or replacing that bean disables the
+   * cache meters too.
+   */
   static final String CLUSTER_METERS = "memberlistClusterMetrics";
 
   private final BeanFactory beans;

@@ -15,9 +15,8 @@ import org.springframework.beans.factory.support.RegisteredBean;
 import org.springframework.javapoet.CodeBlock;
 
 /**
- * A native image has no class path to look through: the types of cluster events are found when the
- * application is built, named in the code that makes the bean, and may be read and written by
- * reflection.
+ * Finds the cluster event types at build time, because a native image has no class path to scan. It
+ * lists them in the generated bean definition and registers reflection hints for serializing them.
  */
 final class EventTypesAotProcessor implements BeanRegistrationAotProcessor {
 
@@ -27,7 +26,7 @@ final class EventTypesAotProcessor implements BeanRegistrationAotProcessor {
     if (!name.equals(MemberlistClusterEventsAutoConfiguration.TYPES)
         || bean.resolveInstantiationDescriptor().executable().getDeclaringClass()
             != MemberlistClusterEventsAutoConfiguration.Events.class) {
-      return null; // an application may have a bean of its own instead
+      return null; // This is another bean, or the application's replacement for ours.
     }
     var types = bean.getBeanFactory().getBean(name, ClusterEventTypes.class).all();
     return BeanRegistrationAotContribution.withCustomCodeFragments(

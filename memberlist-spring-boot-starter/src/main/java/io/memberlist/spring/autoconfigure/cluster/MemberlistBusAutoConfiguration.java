@@ -29,7 +29,10 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
 import org.springframework.messaging.converter.MessageConverter;
 
-/** Auto-configuration that carries Spring Cloud Bus, unless it has another bridge. */
+/**
+ * Auto-configuration that sends the events of Spring Cloud Bus through the cluster, unless there is
+ * another {@code BusBridge}.
+ */
 @AutoConfiguration(
     after = MemberlistAutoConfiguration.class,
     afterName = {
@@ -71,7 +74,10 @@ public final class MemberlistBusAutoConfiguration {
     return new MemberlistBusBridge(node, context, destination, codec, consumer, matcher);
   }
 
-  /** Spring Cloud Bus does not start without a bridge, so a disabled node gives a bus of one. */
+  /**
+   * Delivers bus events only to this instance if the node is disabled, because Spring Cloud Bus
+   * does not start without a bridge.
+   */
   @Bean
   @Lazy(false)
   @ConditionalOnMissingBean(MemberlistAutoConfiguration.class)

@@ -37,8 +37,8 @@ import org.springframework.core.env.Environment;
 
 /**
  * Auto-configuration for cluster-wide cache eviction. It needs {@link
- * MemberlistClusterEventsAutoConfiguration}: importing either brings both, and excluding that one
- * switches this one off.
+ * MemberlistClusterEventsAutoConfiguration}: importing either class provides the beans of both, and
+ * excluding the cluster events class disables cache eviction too.
  */
 @AutoConfiguration(
     after = MemberlistClusterEventsAutoConfiguration.class,
@@ -66,7 +66,7 @@ public final class MemberlistCacheEvictionAutoConfiguration {
     }
   }
 
-  /** If {@code memberlist.cache-eviction.enabled} is true. */
+  /** Shares cache evictions if {@code memberlist.cache-eviction.enabled} is true. */
   @Configuration(proxyBeanMethods = false)
   @Order(0)
   @ConditionalOnNotExcluded(MemberlistCacheEvictionAutoConfiguration.class)
@@ -74,7 +74,10 @@ public final class MemberlistCacheEvictionAutoConfiguration {
   @EnableConfigurationProperties(MemberlistCacheEvictionProperties.class)
   static class Caches {
 
-    /** A post-processor is created before other beans, so it must not depend on any. */
+    /**
+     * Binds its properties directly and looks up other beans lazily, because a post-processor is
+     * created before them.
+     */
     @Bean
     @ConditionalOnMissingBean
     static CacheEvictions memberlistCacheEvictions(
@@ -101,7 +104,10 @@ public final class MemberlistCacheEvictionAutoConfiguration {
       return new EvictingMethods(source.getIfUnique());
     }
 
-    /** Spring Boot chooses the meters of a cache by its class, which the wrapper hides. */
+    /**
+     * Unwraps a shared cache for Spring Boot's cache metrics, which are chosen by the cache's
+     * class.
+     */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass({CacheMeterBinderProvider.class, MeterBinder.class})
     static class Meters {
@@ -122,7 +128,10 @@ public final class MemberlistCacheEvictionAutoConfiguration {
     }
   }
 
-  /** Also for an application that declares {@link CacheEvictions} itself. */
+  /**
+   * Registers the eviction meters, even if the application defines its own {@link CacheEvictions}
+   * bean.
+   */
   @Configuration(proxyBeanMethods = false)
   @Order(1)
   @ConditionalOnClass(MeterBinder.class)

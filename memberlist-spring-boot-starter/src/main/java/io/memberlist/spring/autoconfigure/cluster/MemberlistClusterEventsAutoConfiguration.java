@@ -37,8 +37,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Auto-configuration for cluster-wide application events. An application that imports it alone also
- * gets the parts of {@link MemberlistCacheEvictionAutoConfiguration}.
+ * Auto-configuration for cluster-wide application events. Importing only this class also provides
+ * the beans of {@link MemberlistCacheEvictionAutoConfiguration}.
  */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnNotExcluded
@@ -57,7 +57,7 @@ public final class MemberlistClusterEventsAutoConfiguration {
     MemberlistCacheEvictionAutoConfiguration.warnOfListWithoutSwitch(environment);
   }
 
-  /** Unless {@code memberlist.cluster-events.enabled} is false. */
+  /** Configures cluster events unless {@code memberlist.cluster-events.enabled} is false. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnSingleCandidate(Memberlist.class)
   @ConditionalOnSwitch(value = "memberlist.cluster-events.enabled", byDefault = true)
@@ -85,8 +85,8 @@ public final class MemberlistClusterEventsAutoConfiguration {
     }
 
     /**
-     * Has no order, so that the application's own codecs come first. Its signature has no type of
-     * Jackson, which may be missing.
+     * This codec has no order, so that the application's own codecs come first. The method's
+     * signature uses no Jackson type, because Jackson may be missing.
      */
     @Bean
     @Lazy
@@ -97,7 +97,7 @@ public final class MemberlistClusterEventsAutoConfiguration {
       return JacksonClusterEventCodec.ofApplication(beans);
     }
 
-    /** Spring Boot 3.5 configures Jackson 2. */
+    /** Creates the codec for Spring Boot 3.5, which configures Jackson 2 instead of Jackson 3. */
     @Bean("memberlistJacksonClusterEventCodec")
     @Lazy
     @ConditionalOnClass(name = {"com.fasterxml.jackson.databind.ObjectMapper", ONLY_IN_BOOT_3})
@@ -109,7 +109,7 @@ public final class MemberlistClusterEventsAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(ClusterEventPublisher.class)
-    @SuppressWarnings("deprecation") // members of older versions still need those properties
+    @SuppressWarnings("deprecation") // Older members still need the deprecated properties.
     ClusterEvents memberlistClusterEvents(
         ObjectProvider<Memberlist> memberlist,
         ObjectProvider<ClusterEventTypes> types,
@@ -136,7 +136,10 @@ public final class MemberlistClusterEventsAutoConfiguration {
           context);
     }
 
-    /** Looks the events up, because a bean that has them injected gets hooks in Reactor. */
+    /**
+     * Looks up {@link ClusterEvents}, because injecting it can trigger the installation of the
+     * Reactor hooks, which this publisher does not need.
+     */
     @Bean
     @Lazy
     @ConditionalOnClass(name = "reactor.core.publisher.Mono")

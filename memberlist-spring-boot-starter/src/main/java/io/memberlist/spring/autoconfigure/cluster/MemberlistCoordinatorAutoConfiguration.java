@@ -33,7 +33,10 @@ public final class MemberlistCoordinatorAutoConfiguration {
 
   MemberlistCoordinatorAutoConfiguration() {}
 
-  /** Not lazy even if everything else is: who listens to its events does not ask for it. */
+  /**
+   * This bean is never lazy, because an application may only listen to its events and never inject
+   * it.
+   */
   @Bean
   @Lazy(false)
   @ConditionalOnMissingBean
@@ -51,8 +54,9 @@ public final class MemberlistCoordinatorAutoConfiguration {
   }
 
   /**
-   * Names the application and its start to a starting node, by which its instances know one another
-   * where it is not announced as a service. Others do not call it, as it is never up for them.
+   * Adds the application name and start time to a starting node's tags, so that instances recognise
+   * each other when the application is not announced as a service. The instance is tagged as not
+   * up, so that other services do not call it.
    */
   private static void describe(
       NodeTags tags, ObjectProvider<Memberlist> memberlist, Environment environment) {
@@ -62,12 +66,13 @@ public final class MemberlistCoordinatorAutoConfiguration {
         return;
       }
     } catch (BeansException e) {
-      // it starts while its bean is made
+      // The node is starting while its bean is being created.
     }
     tags.announce(ServiceTags.APP, ApplicationInstances.nameIn(environment));
     tags.announce(ServiceTags.SINCE, Long.toString(System.currentTimeMillis()));
     tags.announce(ServiceTags.UP, "0");
-    if (Tags.encode(tags.all()).length > MOST_BYTES) { // the application's own need the room
+    // If the metadata is too large, drop these tags in favour of the application's own.
+    if (Tags.encode(tags.all()).length > MOST_BYTES) {
       Stream.of(ServiceTags.APP, ServiceTags.SINCE, ServiceTags.UP)
           .forEach(tag -> tags.announce(tag, null));
     }

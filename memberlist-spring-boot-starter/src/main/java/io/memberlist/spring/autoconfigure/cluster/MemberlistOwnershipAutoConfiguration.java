@@ -21,8 +21,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Auto-configuration for dividing keys among the instances of the application. All of it is lazy:
- * an instance takes a share only if something asks for {@link Ownership} or listens for its event.
+ * Auto-configuration for dividing keys among the instances of the application. Its beans are lazy,
+ * so an instance owns keys only if the application uses {@link Ownership} or listens for its event.
  */
 @Lazy
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
@@ -33,7 +33,10 @@ public final class MemberlistOwnershipAutoConfiguration {
 
   MemberlistOwnershipAutoConfiguration() {}
 
-  /** The only eager bean: it creates the others if the application has a listener. */
+  /**
+   * This is the only eager bean. It creates the others if the application listens for ownership
+   * changes.
+   */
   @Bean
   @Lazy(false)
   static SmartInitializingSingleton memberlistOwnershipListeners(
@@ -63,7 +66,10 @@ public final class MemberlistOwnershipAutoConfiguration {
   @ConditionalOnClass(ShardTable.class)
   static class LivePage {
 
-    /** Opening the page must not make the instance take part, so the ownership is not injected. */
+    /**
+     * Supplies the shards for the live page. It does not inject {@link Ownership}, because opening
+     * the page would then make this instance own keys.
+     */
     @Bean
     ShardTable.Source memberlistUiShards(ConfigurableListableBeanFactory beans) {
       return () ->

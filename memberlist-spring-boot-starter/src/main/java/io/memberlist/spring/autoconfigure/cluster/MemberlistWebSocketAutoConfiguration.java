@@ -31,8 +31,9 @@ public final class MemberlistWebSocketAutoConfiguration {
   MemberlistWebSocketAutoConfiguration() {}
 
   /**
-   * An application that was built ahead of time with the relay can still switch it off, because it
-   * could not otherwise start without a key.
+   * Creates the relay, or returns null if it is disabled. The property is checked again here so
+   * that an AOT-built application can disable the relay at run time. Otherwise it could not start
+   * without an encryption key.
    */
   @Bean
   @Lazy(false)

@@ -9,7 +9,7 @@
  * io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorProperties}.
  *
  * <p>{@link io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration}
- * shares the caches that {@link
+ * shares the evictions of the caches that {@link
  * io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionProperties} selects.
  *
  * <p>{@link io.memberlist.spring.autoconfigure.cluster.MemberlistOwnershipAutoConfiguration}
@@ -21,8 +21,8 @@
  *
  * <p>{@link io.memberlist.spring.autoconfigure.cluster.MemberlistWebSocketAutoConfiguration}
  * connects the STOMP brokers of the instances, and {@link
- * io.memberlist.spring.autoconfigure.cluster.MemberlistBusAutoConfiguration} carries Spring Cloud
- * Bus.
+ * io.memberlist.spring.autoconfigure.cluster.MemberlistBusAutoConfiguration} sends the events of
+ * Spring Cloud Bus through the cluster.
  */
 @NullMarked
 package io.memberlist.spring.autoconfigure.cluster;

@@ -14,7 +14,10 @@ final class KnownImages {
 
   static final int DEFAULT_PORT = 7946;
 
-  /** Ports by the suffix of the image name, because publishers vary. */
+  /**
+   * Gossip ports by image name suffix. Suffixes are used because an image may have several
+   * publishers.
+   */
   private static final Map<String, Integer> PORTS =
       Map.of(SERF, DEFAULT_PORT, "/consul", 8301, "prom/alertmanager", 9094);
 
@@ -25,7 +28,10 @@ final class KnownImages {
     return PORTS.keySet().stream().anyMatch(name::endsWith);
   }
 
-  /** Returns whether the image is joined without a label. Only Serf exists solely for gossip. */
+  /**
+   * Returns whether a container of the image is used as a seed even without a label. Only Serf is,
+   * because the other images usually run for another purpose.
+   */
   static boolean joinsByDefault(String name) {
     return name.endsWith(SERF);
   }
@@ -36,7 +42,7 @@ final class KnownImages {
     return known.map(PORTS::get).orElse(DEFAULT_PORT);
   }
 
-  /** Formats a published port as a list of one seed. */
+  /** Returns a list with the single seed {@code host:port}. */
   static List<String> seeds(String host, int published) {
     var bracketed = host.contains(":") ? "[" + host + "]" : host;
     return List.of(bracketed + ":" + published);

@@ -11,9 +11,9 @@ import org.testcontainers.utility.DockerImageName;
 
 /**
  * Uses a container annotated with {@code @ServiceConnection} as a seed. It must have a known image
- * or the connection name {@code memberlist}. A bean method needs the name, because Spring Boot does
- * not create the container to see its image. Testcontainers publishes only TCP ports, so UDP works
- * only where the container's own address is reachable.
+ * or the connection name {@code memberlist}. A container from a {@code @Bean} method needs an
+ * explicit name, because Spring Boot does not create it to find out its image. Testcontainers
+ * publishes only TCP ports, so UDP works only where the container's own address is reachable.
  */
 final class MemberlistContainerConnectionDetailsFactory
     extends ContainerConnectionDetailsFactory<Container<?>, MemberlistConnectionDetails> {
@@ -34,7 +34,8 @@ final class MemberlistContainerConnectionDetailsFactory
 
   /**
    * Returns the connection name, which defaults to the image without registry and tag. It is read
-   * by reflection because the source only compares whole names, and publishers vary.
+   * by reflection because the source can only compare whole names, whereas known images are matched
+   * by suffix.
    */
   private static @Nullable String name(ContainerConnectionSource<?> source) {
     var getter = ReflectionUtils.findMethod(ContainerConnectionSource.class, "getConnectionName");

@@ -42,7 +42,10 @@ final class MemberlistDockerComposeConnectionDetailsFactory
         : label.equals(KnownImages.CONNECTION);
   }
 
-  /** Returns null if the service is unreachable, so that the application's own seeds apply. */
+  /**
+   * Returns null if the service does not publish its gossip port, so that the application's own
+   * seeds apply.
+   */
   @Override
   protected @Nullable MemberlistConnectionDetails getDockerComposeConnectionDetails(
       DockerComposeConnectionSource source) {
@@ -69,8 +72,9 @@ final class MemberlistDockerComposeConnectionDetailsFactory
   }
 
   /**
-   * Newer versions of Spring Boot, such as 4.2.1, refuse {@code get} for a port that is published
-   * for both TCP and UDP, as a gossip port is. Earlier versions lack {@code getTcp}.
+   * Returns the published TCP port. Uses reflection, because newer versions of Spring Boot, such as
+   * 4.2.1, reject {@code get} for a port that is published for both TCP and UDP, as a gossip port
+   * is, and earlier versions lack {@code getTcp}.
    */
   private static int tcpPort(ConnectionPorts ports, int port) {
     var method =
@@ -80,7 +84,10 @@ final class MemberlistDockerComposeConnectionDetailsFactory
     return (int) Objects.requireNonNull(ReflectionUtils.invokeMethod(method, ports, port));
   }
 
-  /** The container has the default port of this machine, so the node could not start on it. */
+  /**
+   * Makes the node pick a free port unless one is configured, because the container occupies the
+   * default port on this machine.
+   */
   private static void takeFreePort(RunningService service, Environment environment) {
     if (environment instanceof ConfigurableEnvironment configurable
         && !Binder.get(environment).bind(BIND_PORT, String.class).isBound()) {

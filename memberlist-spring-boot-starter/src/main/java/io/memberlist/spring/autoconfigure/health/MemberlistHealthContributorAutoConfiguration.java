@@ -20,7 +20,7 @@ import org.springframework.context.annotation.Bean;
  * the starter is disabled, the indicator reports unknown, as a health group may still refer to it.
  */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
-// The condition names its type, because reflection drops an annotation whose class is missing.
+// The class is given by name, because reflection drops an annotation if its class is missing.
 @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthContributor")
 @ConditionalOnEnabledHealthIndicator("memberlist")
 public final class MemberlistHealthContributorAutoConfiguration {

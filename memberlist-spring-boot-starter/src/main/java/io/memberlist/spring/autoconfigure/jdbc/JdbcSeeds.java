@@ -30,9 +30,9 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.core.NestedExceptionUtils;
 
 /**
- * Keeps the running node's row in the {@link SeedTable}, and offers the other rows as seeds. Only
- * its own thread talks to the database, so a slow database holds up nobody for long, and the rows
- * that were read last remain in use while it is down.
+ * Keeps the running node's row in the {@link SeedTable}, and offers the other rows as seeds. All
+ * database access runs on a dedicated thread, so a slow database never blocks a caller for long.
+ * While the database is down, the last rows read remain in use.
  */
 final class JdbcSeeds implements SeedProvider, SmartLifecycle {
 
@@ -51,7 +51,9 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
 
   private @Nullable ScheduledExecutorService worker;
 
-  /** The row for which a caller of {@link #seeds()} has last waited. */
+  /**
+   * The last row that {@link #seeds()} waited to have written, so that it waits only once per row.
+   */
   private @Nullable Row awaited;
 
   private volatile @Nullable Row written;
@@ -73,9 +75,9 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
   }
 
   /**
-   * Returns the rows as former members, which have to answer to their names, because a row can
-   * outlive its instance and the address may have been reused. An instance that finds no other row
-   * is its own seed, which makes it the first member.
+   * Returns the other rows as seeds. They are marked as former members so that a join verifies
+   * their names, because a row can outlive its instance and the address may have been reused. An
+   * instance that finds no other row returns itself, and so becomes the first member.
    */
   @Override
   public List<String> seeds() {
@@ -90,14 +92,18 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
           Durations.format(patience));
     }
     var read = Objects.requireNonNull(others.get());
-    if (read.contains(own)) { // The other rows have expired, and are worth only one attempt.
+    // The list includes this node's row only if all others have expired. Try those only once.
+    if (read.contains(own)) {
       others.compareAndSet(read, List.of());
     }
     var rows = own.equals(written) && read.isEmpty() ? List.of(own) : read;
     return rows.stream().map(row -> FormerMember.mark(row.name() + "/" + row.address())).toList();
   }
 
-  /** A node that has just started or moved does not wait for the next regular renewal. */
+  /**
+   * Starts a renewal at once if the node's row is new, as after a start or a change of address.
+   * Returns null if none was started.
+   */
   private synchronized @Nullable Future<?> renewIfNew(Row own) {
     if (worker == null || own.equals(awaited) || own.equals(written)) {
       return null;
@@ -130,12 +136,15 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
         log.info("The table of seeds {} is available again", properties.getTableName());
         lastFailure = null;
       }
-    } catch (SQLException | RuntimeException | Error e) { // Any of them would end the schedule.
+    } catch (SQLException | RuntimeException | Error e) { // If uncaught, renewals would stop.
       report(e);
     }
   }
 
-  /** A row that cannot be deleted must not keep the node from writing its next one. */
+  /**
+   * Deletes this node's row. An SQL error is only logged, so that the node can still write a new
+   * row.
+   */
   private void deleteRow() {
     var row = written;
     written = null;
@@ -151,7 +160,7 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
     }
   }
 
-  /** An outage is reported once, and again if it turns into another kind of failure. */
+  /** Logs a warning once per outage, and again if the type of exception changes. */
   private void report(Throwable failure) {
     log.debug("Renewing the row in the table of seeds failed", failure);
     if (failure.getClass().equals(lastFailure) || !isRunning()) {

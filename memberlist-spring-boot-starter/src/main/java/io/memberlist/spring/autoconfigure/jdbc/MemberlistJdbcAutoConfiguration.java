@@ -37,8 +37,9 @@ public final class MemberlistJdbcAutoConfiguration {
   MemberlistJdbcAutoConfiguration() {}
 
   /**
-   * Unlike Boot's schema initializers, this bean leaves the database alone while it is created, so
-   * that the application starts without it. Migrations come first, even if beans are lazy.
+   * Creates the seed provider. Unlike Boot's schema initializers, it does not access the database
+   * on creation, so the application can start while the database is down. Database migrations run
+   * before it, even with lazy initialization.
    */
   @Bean
   @DependsOnDatabaseInitialization
@@ -50,7 +51,7 @@ public final class MemberlistJdbcAutoConfiguration {
       MemberlistJdbcProperties properties,
       Environment environment) {
     if (node.isStandalone()) {
-      return null; // A row would invite others to join this node.
+      return null; // A row in the table would make other instances join this standalone node.
     }
     return new JdbcSeeds(
         new SeedTable(choose(marked, all), properties),
@@ -81,7 +82,9 @@ public final class MemberlistJdbcAutoConfiguration {
   @ConditionalOnClass(MeterBinder.class)
   static final class Meters {
 
-    /** The seeds are looked up late, because a data source may itself need the registry. */
+    /**
+     * Looks up {@link JdbcSeeds} lazily, because its data source may depend on the meter registry.
+     */
     @Bean
     MeterBinder memberlistJdbcMetrics(ObjectProvider<JdbcSeeds> seeds, MemberlistProperties node) {
       return registry -> {

@@ -32,13 +32,18 @@ final class SeedTable {
 
   private static final int QUERY_TIMEOUT_SECONDS = 5;
 
-  /** A query time-out needs the server's help, so it does not end the wait for a vanished one. */
+  /**
+   * Limits the wait for an unreachable database server. A query timeout is not enough, because it
+   * relies on the server to cancel the query.
+   */
   private static final int NETWORK_TIMEOUT_MILLIS = 10_000;
 
-  /** An instance. The address is {@code host:port}. */
+  /** The row of one instance. The address is {@code host:port}. */
   record Row(String label, String address, String name) {}
 
-  /** The database answers, but the table is missing or the user lacks a right. */
+  /**
+   * Thrown if the database is reachable, but the table is missing or the user lacks a privilege.
+   */
   static final class UnreadableTableException extends SQLException {
     private static final long serialVersionUID = 1;
 
@@ -58,7 +63,10 @@ final class SeedTable {
   /** Whether the database stores an empty string as null, as Oracle does. */
   private volatile boolean emptyIsNull;
 
-  /** Rows that expired until then count as deleted, although the database has refused that. */
+  /**
+   * The time, in epoch milliseconds, at which the database last refused to delete expired rows.
+   * Rows that had expired by then are ignored.
+   */
   private volatile long undeletedUntil = Long.MIN_VALUE;
 
   private volatile @Nullable Row written;
@@ -74,8 +82,8 @@ final class SeedTable {
    * Writes an instance's row, and returns the other valid rows of its label. The write is committed
    * before the read, so of two instances that start together at least one sees the other.
    *
-   * <p>An outage of the database lets the rows of living instances expire. So if no other row is
-   * valid, this returns the expired ones a last time, and the instance's own.
+   * <p>A database outage lets the rows of live instances expire. So if all other rows have expired,
+   * this returns them one last time, followed by the instance's own row.
    */
   List<Row> renew(Row own) throws SQLException {
     return connected(
@@ -114,7 +122,10 @@ final class SeedTable {
     written = own;
   }
 
-  /** A predecessor at this address does not write again, so the other instance is alive. */
+  /**
+   * Warns once that another instance has overwritten this node's row. That instance must be
+   * running, because a previous owner of the address would not write again.
+   */
   private void warnOfSharedAddress(Row own) {
     if (!own.equals(shared)) {
       shared = own;
@@ -179,8 +190,8 @@ final class SeedTable {
   }
 
   /**
-   * Class 42 of the standard's states covers unknown tables and columns, and missing rights. The
-   * other states are those of SQL Server and H2.
+   * Returns whether the error means an unknown table or column, or a missing privilege. SQLSTATE
+   * class 42 is the standard for these; the other codes are from SQL Server and H2.
    */
   private static boolean isRefusal(SQLException e) {
     return String.valueOf(e.getSQLState()).matches("42.*|S000[125]|90096");
@@ -190,7 +201,7 @@ final class SeedTable {
     try {
       return now(connection);
     } catch (SQLException e) {
-      if (e.getSQLState() != null && !isRefusal(e)) { // SQLite has no states.
+      if (e.getSQLState() != null && !isRefusal(e)) { // SQLite reports no SQLSTATE.
         throw e;
       }
       if (!mayCreate(connection)) {
@@ -201,7 +212,7 @@ final class SeedTable {
       update(connection, schema());
     } catch (SQLException notCreated) {
       try {
-        return now(connection); // Another instance may have been faster.
+        return now(connection); // Another instance may have just created the table.
       } catch (SQLException e) {
         throw new UnreadableTableException(notCreated);
       }
@@ -209,12 +220,15 @@ final class SeedTable {
     return now(connection);
   }
 
-  /** Some databases select only from a table; the count yields a row even if it is empty. */
+  /**
+   * Returns the database's time in epoch milliseconds. The query names the table because some
+   * databases require a FROM clause, and COUNT(*) yields a row even if the table is empty.
+   */
   private long now(Connection connection) throws SQLException {
     try (var query = prepare(connection, "SELECT CURRENT_TIMESTAMP, COUNT(*), '' FROM %s");
         var row = query.executeQuery()) {
       row.next();
-      // A time without a zone must mean the same to all instances, whatever their own zones are.
+      // Read a timestamp without a zone as UTC, so that instances in all time zones agree.
       var now = row.getTimestamp(1, Calendar.getInstance(TimeZone.getTimeZone("UTC"), Locale.ROOT));
       emptyIsNull = row.getString(3) == null;
       return now.getTime();
@@ -260,7 +274,10 @@ final class SeedTable {
     return statement;
   }
 
-  /** Commits each statement at once, and returns the connection to its pool as it was. */
+  /**
+   * Runs the work in auto-commit mode, and restores the connection's settings before returning it
+   * to the pool.
+   */
   private <T> T connected(Work<T> work) throws SQLException {
     try (var connection = dataSource.getConnection()) {
       int networkTimeout = swapNetworkTimeout(connection, NETWORK_TIMEOUT_MILLIS);
@@ -277,7 +294,10 @@ final class SeedTable {
     }
   }
 
-  /** H2 applies the time-out of a statement to its whole connection. */
+  /**
+   * Runs the work, then clears the query timeout if none was set before, because H2 applies a
+   * statement's timeout to the whole connection.
+   */
   private static <T> T keepingQueryTimeout(Connection connection, Work<T> work)
       throws SQLException {
     try (var statement = connection.createStatement()) {
@@ -292,7 +312,10 @@ final class SeedTable {
     }
   }
 
-  /** Bypasses the pool, because HikariCP discards a connection that lacks a feature. */
+  /**
+   * Sets the network timeout and returns the previous one. Unwraps the pooled connection, because
+   * HikariCP discards a connection that reports an unsupported feature.
+   */
   private static int swapNetworkTimeout(Connection pooled, int millis) throws SQLException {
     var connection =
         pooled.isWrapperFor(Connection.class) ? pooled.unwrap(Connection.class) : pooled;

@@ -10,8 +10,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 /**
- * Auto-configuration that lets the application's mappers of Jackson 2 and 3 write and read a {@link
- * io.memberlist.Node}. It needs no running node, so it also serves a test of a controller.
+ * Auto-configuration that lets the application's Jackson 2 and Jackson 3 mappers write and read a
+ * {@link io.memberlist.Node}. It needs no running node, so it also works in controller tests.
  */
 @AutoConfiguration
 @ConditionalOnSwitch(value = "memberlist.enabled", byDefault = true)
@@ -36,7 +36,7 @@ public final class MemberlistJsonAutoConfiguration {
       name = {
         JACKSON_2,
         "org.springframework.web.servlet.config.annotation.WebMvcConfigurer",
-        "org.springframework.boot.BootstrapRegistry" // moved in Spring Boot 4
+        "org.springframework.boot.BootstrapRegistry" // Only Spring Boot 3 has this class name.
       })
   @Import(Jackson2Converters.class)
   static class Boot3Mvc {}

@@ -20,7 +20,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
-/** Auto-configuration for the view of all instances, and for the advice at the second instance. */
+/**
+ * Auto-configuration for the overview of all instances, and for the advice that is logged when a
+ * second instance appears.
+ */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnBean(MemberlistAutoConfiguration.class)
 @ConditionalOnSingleCandidate(Memberlist.class)
@@ -29,11 +32,14 @@ public final class MemberlistOverviewAutoConfiguration {
 
   MemberlistOverviewAutoConfiguration() {}
 
-  /** The bean is never lazy, because it answers the other instances. */
+  /**
+   * The bean is never lazy, because it must answer the other instances' requests for a status
+   * report.
+   */
   @Bean
   @Lazy(false)
   Overview memberlistOverview(Memberlist memberlist, ConfigurableApplicationContext context) {
-    // A look must not make the instance take a share of the keys, so the ownership is not injected.
+    // Ownership is not injected, because creating that bean makes this instance own keys.
     return new Overview(
         memberlist,
         context,
@@ -56,7 +62,10 @@ public final class MemberlistOverviewAutoConfiguration {
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
   static class Sessions {
 
-    /** The web server creates its listeners before other beans, so this one depends on none. */
+    /**
+     * Tells the overview about the first HTTP session. It looks the overview up lazily, because the
+     * web server creates its listeners before other beans.
+     */
     @Bean
     static HttpSessionListener memberlistSessionListener(ObjectProvider<Overview> overview) {
       return new HttpSessionListener() {

@@ -1,10 +1,11 @@
 /**
- * Auto-configuration for the view of all instances, and for the advice at the second instance.
+ * Auto-configuration for the overview of all instances, and for the advice: a log message that
+ * lists what may break once a second instance appears.
  *
  * <p>Exclude {@link
- * io.memberlist.spring.autoconfigure.overview.MemberlistOverviewAutoConfiguration} to have neither.
- * {@link io.memberlist.spring.autoconfigure.overview.MemberlistAdviceProperties} switches single
- * items of the advice off.
+ * io.memberlist.spring.autoconfigure.overview.MemberlistOverviewAutoConfiguration} to disable both.
+ * {@link io.memberlist.spring.autoconfigure.overview.MemberlistAdviceProperties} disables
+ * individual items of the advice.
  */
 @NullMarked
 package io.memberlist.spring.autoconfigure.overview;
