@@ -13,7 +13,7 @@ public final class AfterCommit {
 
   private AfterCommit() {}
 
-  /** Runs the task now or, within a transaction, once that is known to have committed. */
+  /** Runs the task after the current transaction has committed, or now if there is none. */
   public static void run(Runnable task) {
     Transactions.afterCommit(task, () -> {}, () -> {});
   }

@@ -8,10 +8,10 @@ import io.memberlist.spring.internal.ApplicationInstances;
 import java.util.Optional;
 
 /**
- * Tells by their tags which members have this application's caches.
+ * Uses the members' tags to decide which of them share caches with this instance.
  *
- * @param ownOnly whether other applications are left out, because a name that nobody has listed may
- *     mean something else there
+ * @param ownOnly whether to exclude other applications. True if no cache names are configured,
+ *     because the same name may mean a different cache in another application
  */
 record ApplicationPeers(Memberlist node, boolean ownOnly) implements EvictionPeers {
 

@@ -16,8 +16,8 @@ import org.springframework.context.ApplicationEvent;
  * instance was itself paused or unreachable within the last minute (60 times {@code
  * memberlist.probe-interval}).
  *
- * <p>If this instance learns from the others that it has missed one particular eviction of a
- * stopped instance, it clears only the cache concerned. The cause is then {@link
+ * <p>If other instances report that this one missed a particular eviction from an instance that has
+ * since stopped, only the affected cache is cleared. The cause is then {@link
  * Gap.Cause#SENDER_FAILED}.
  *
  * <p>An instance that may have missed evictions clears each cache at most once a second. A clear

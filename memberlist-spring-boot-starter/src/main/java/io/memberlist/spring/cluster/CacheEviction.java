@@ -6,8 +6,8 @@ import io.memberlist.cluster.internal.eviction.KeyText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache eviction as a cluster event, which is how members without channels send and receive it.
- * They clear the whole cache if they do not know the type of the key.
+ * A cache eviction in the form of a cluster event, for members that run an older version without
+ * channels. Such a member clears the whole cache if it does not know the key's type.
  *
  * @param cache the cache name
  * @param type the key type, null for the whole cache
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @ClusterEvent("memberlist.cache-eviction")
 public record CacheEviction(String cache, @Nullable String type, @Nullable String key) {
 
-  /** A longer key could exceed the size that members without channels accept for an event. */
+  /** The longest key to send. A longer one could exceed the event size limit of older versions. */
   private static final int LONGEST_KEY = 1024;
 
   static CacheEviction of(Eviction eviction) {
@@ -28,7 +28,7 @@ public record CacheEviction(String cache, @Nullable String type, @Nullable Strin
         : new CacheEviction(eviction.cache(), key.kind(), key.text());
   }
 
-  /** Returns null for the whole cache. */
+  /** Returns the key, or null if the whole cache is to be cleared. */
   @Nullable KeyText keyText() {
     return type == null || key == null ? null : new KeyText(type, key);
   }

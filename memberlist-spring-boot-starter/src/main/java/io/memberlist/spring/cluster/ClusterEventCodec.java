@@ -19,7 +19,7 @@ public interface ClusterEventCodec {
   /**
    * Reads an event. The bytes come from the network.
    *
-   * @throws RuntimeException if they are not a valid event of the given type
+   * @throws RuntimeException if the bytes are not a valid event of the given type
    */
   <T> T read(byte[] body, Class<T> type);
 }

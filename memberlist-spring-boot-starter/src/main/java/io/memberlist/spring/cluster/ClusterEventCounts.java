@@ -18,21 +18,23 @@ public final class ClusterEventCounts {
    * @hidden
    */
   public enum Outcome {
-    /** Published here. */
+    /** The event was published by this instance. */
     PUBLISHED,
-    /** Received for the first time, and given to listeners. */
+    /** The event was received for the first time and passed to the listeners. */
     RECEIVED,
-    /** Received again. */
+    /** The event had already been received. */
     DUPLICATE,
-    /** Of a type that this application does not declare. */
+    /** The event has a type that this application does not declare. */
     UNKNOWN,
-    /** Could not be read. */
+    /** The event could not be deserialized. */
     INVALID,
-    /** Could not be sent to a member, or its transaction ended in doubt. */
+    /** The event could not be sent to a member, or the outcome of its transaction is unknown. */
     UNSENT,
-    /** Dropped because a queue was full. */
+    /** The event was dropped because a queue was full. */
     DROPPED,
-    /** Not an event but a gap: this application was told that it may have missed some. */
+    /**
+     * The listeners were told that events may have been missed. Counts those notices, not events.
+     */
     MISSED;
 
     /** Returns the name used in metrics. */

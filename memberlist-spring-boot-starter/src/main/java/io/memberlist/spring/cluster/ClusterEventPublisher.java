@@ -12,8 +12,8 @@ public interface ClusterEventPublisher {
    *
    * <p>Within a transaction, blocking or reactive, the event is sent after the commit, so that
    * receivers can see the related changes in the database. It is not sent after a rollback, or if
-   * the outcome is unknown. Finding a reactive transaction takes deprecated hooks in Reactor, which
-   * affect the whole JVM; use {@link ReactiveClusterEventPublisher} there instead.
+   * the outcome is unknown. Detecting a reactive transaction requires deprecated Reactor hooks that
+   * affect the whole JVM, so use {@link ReactiveClusterEventPublisher} in reactive code.
    *
    * <p>While the application starts, the event is kept until the node has first tried to join.
    *
@@ -21,22 +21,22 @@ public interface ClusterEventPublisher {
    * @return the id that receivers see
    * @throws IllegalArgumentException if the type is not declared, no codec supports it, or the
    *     event is too large
-   * @throws IllegalStateException if the node has been stopped, or waits to be started by hand
+   * @throws IllegalStateException if the node has been stopped, or has yet to be started manually
    */
   String publish(Object event);
 
   /**
    * Waits until the slowest instance, and this instance's own listeners, have room for more events.
    * Call it before each {@link #publish} of an import or another bulk job, which could otherwise
-   * outrun the listeners and make them miss events. It is cheap while there is room. An instance
-   * that does not answer holds it up only until it is declared dead.
+   * outrun the listeners and make them miss events. The call is cheap while there is room. An
+   * unresponsive instance blocks it only until that instance is declared dead.
    *
    * <p>It does not wait within a transaction, whose events are sent only after the commit, or
    * within a listener of cluster events, which would wait for itself. Call it between transactions.
-   * It blocks, so reactive code must call it on a thread that may.
+   * Reactive code must call it on a thread that is allowed to block.
    *
    * @return false if there is no room yet: the time has run out, the call could not wait, the
-   *     thread was interrupted, or the node is stopped. Publishing is allowed all the same.
+   *     thread was interrupted, or the node is stopped. You may still publish.
    */
   default boolean awaitRoom(Duration timeout) {
     return true;
@@ -62,10 +62,10 @@ public interface ClusterEventPublisher {
    * Returns a publisher whose events go only to one member, which may be the local node.
    *
    * <p>If the member has left or was declared dead, the publisher logs that and counts the event as
-   * {@code unsent} in the meter {@code memberlist.cluster.events}. The event can arrive all the
-   * same, because the publisher keeps it for 60 s: a receiver that is still running gets it if it
-   * makes contact in that time. An instance that starts after the event was published does not get
-   * it. If you publish such an event again, make its listeners safe to repeat.
+   * {@code unsent} in the meter {@code memberlist.cluster.events}. The event may still arrive,
+   * because the publisher keeps it for 60 s: a receiver that is still running gets it if it makes
+   * contact in that time. An instance that starts after the event was published does not get it. If
+   * you publish such an event again, make its listeners idempotent.
    *
    * @throws UnsupportedOperationException if this publisher cannot address its events
    */

@@ -80,8 +80,8 @@ public final class ClusterEventTypes {
    *
    * @param beans the application context or its bean factory
    * @param classLoader the application's class loader
-   * @param packages the packages to scan, only if a listener accepts more types than it names, for
-   *     example any object
+   * @param packages the packages to scan if a listener accepts types that it does not name, such as
+   *     a listener for any object
    * @param only whether to exclude types outside those packages
    */
   public static ClusterEventTypes heardIn(
@@ -108,7 +108,7 @@ public final class ClusterEventTypes {
   }
 
   /**
-   * An event of the type is published, so others may send such.
+   * Registers a type that this instance publishes, because other members may send it too.
    *
    * @throws IllegalStateException if another type has the same name
    */
@@ -118,7 +118,7 @@ public final class ClusterEventTypes {
     }
   }
 
-  /** The type of that name. */
+  /** Returns the type with the given wire name, if there is one. */
   public Optional<Class<?>> named(String name) {
     if (!byName.containsKey(name)) {
       search(name);
@@ -126,13 +126,19 @@ public final class ClusterEventTypes {
     return Optional.ofNullable(byName.get(name));
   }
 
-  /** Returns the types that are heard or published, and scans only if a listener takes any type. */
+  /**
+   * Returns the types known so far. Unlike {@link #all}, this scans the packages only if a listener
+   * accepts types that it does not name.
+   */
   public Stream<Class<?>> known() {
     search("");
     return byName.values().stream();
   }
 
-  /** Searches for one name, or for all if null. Only a new listener causes a second search. */
+  /**
+   * Searches for the type with this name, or for all types if it is null. The packages are scanned
+   * at most once, and the listeners are inspected again only after one was added.
+   */
   private synchronized void search(@Nullable String name) {
     if (search == null) {
       return;
@@ -147,7 +153,10 @@ public final class ClusterEventTypes {
     }
   }
 
-  /** Runs while receiving, where there is no caller to throw to. */
+  /**
+   * Adds a type, or logs why it is invalid. This may run while receiving an event, where no caller
+   * could handle an exception.
+   */
   private void addOrWarn(Class<?> type) {
     try {
       add(type);
@@ -157,9 +166,9 @@ public final class ClusterEventTypes {
   }
 
   /**
-   * Name of an event's type on the wire.
+   * Returns the name that identifies an event type on the wire.
    *
-   * @throws IllegalArgumentException if it has none
+   * @throws IllegalArgumentException if the type has no {@link ClusterEvent} with a name
    */
   public static String nameOf(Class<?> type) {
     var annotation = type.getAnnotation(ClusterEvent.class);
@@ -181,7 +190,7 @@ public final class ClusterEventTypes {
     return all().size();
   }
 
-  /** Where more types are looked for. */
+  /** The beans and packages to search for further event types. */
   private record Search(
       BeanFactory beans, @Nullable ClassLoader classes, List<String> packages, boolean only) {
 

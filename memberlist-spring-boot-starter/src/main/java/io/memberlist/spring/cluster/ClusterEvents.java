@@ -48,7 +48,8 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Sends and receives this node's cluster events, on a channel. The listeners are called one at a
- * time on a worker of the node. Only what versions without channels send may come in between.
+ * time on a worker of the node. Only events from older versions without channels may be delivered
+ * concurrently.
  */
 public final class ClusterEvents
     implements ClusterEventPublisher,
@@ -83,8 +84,8 @@ public final class ClusterEvents
    *
    * @param memberlist the node; looked up for every event
    * @param types the types that may be received; looked up once, at the first event
-   * @param codecs the first that supports a type writes it; looked up once, at the first event
-   * @param options the largest event, and the limits for members whose version has no channels
+   * @param codecs the codecs, in order of preference; looked up once, at the first event
+   * @param options the maximum event size, and the limits for older versions without channels
    * @param locally whether events published here are also delivered to local listeners
    * @param publisher publishes received events
    */
@@ -186,7 +187,8 @@ public final class ClusterEvents
     parts.listeners().hold();
     if (publisher instanceof ConfigurableApplicationContext context && context.isActive()) {
       context.addApplicationListener(new LocalOnlyWarning(parts.listeners()));
-      // A bean that gets the publisher may build a pipeline in its constructor.
+      // Hook Reactor now: a bean that injects the publisher may build a pipeline in its
+      // constructor.
       var beans = context.getBeanFactory();
       transactions.hookReactor(beans, () -> PublisherUsers.areDeclaredIn(beans));
     }
@@ -222,7 +224,8 @@ public final class ClusterEvents
   }
 
   /**
-   * Outside a context, the supplier may know a node only once {@code Memberlist.create} returns.
+   * Opens the channel if this object is not a Spring bean. It retries, because the supplier may
+   * have no node until {@code Memberlist.create} returns.
    */
   private void connectSoon() {
     if (beanName == null) {
@@ -276,7 +279,8 @@ public final class ClusterEvents
     var open = connection.channel();
     var bytes = writer.encode(message, open.node().config().channelBacklogBytes());
     sourceWarning.check(event, bytes);
-    // The node is running before its start is no longer expected, so this order leaves no gap.
+    // isStartExpected turns false only once the node is running. Checking it first ensures that
+    // no event is rejected during startup.
     if (!parts.start().get().isStartExpected()
         && open.node().status() == Memberlist.Status.STOPPED) {
       throw new IllegalStateException(
@@ -290,7 +294,9 @@ public final class ClusterEvents
         () -> commitFailed(message));
   }
 
-  /** Takes the trace now, because a transaction may end on another thread. */
+  /**
+   * Adds the current trace to the message now, because the transaction may end on another thread.
+   */
   private EventMessage traced(EventMessage message, @Nullable Observation parent) {
     var sending = traces.send(Traces.Message.EVENT, message.name(), parent);
     sending.observation().stop();
@@ -316,7 +322,10 @@ public final class ClusterEvents
     losses.lost(Outcome.UNSENT, 1, "Cluster event '{}' was not sent: {}", message.name(), why);
   }
 
-  /** Counts no loss, since most failed commits are conflicts that have stored nothing. */
+  /**
+   * Warns of a failed commit. The event does not count as lost, because most failed commits are
+   * conflicts that stored nothing.
+   */
   private void commitFailed(EventMessage message) {
     losses.warn(
         "Cluster event '{}' was not sent, because its commit failed. If the connection broke, the"
@@ -324,7 +333,10 @@ public final class ClusterEvents
         message.name());
   }
 
-  /** Keeps each event behind the cache evictions that its sender made before it. */
+  /**
+   * Makes each received event wait, for up to a second, until its sender's earlier cache evictions
+   * have been applied.
+   */
   void orderAfter(EvictionChannel evictions) {
     connection.orderAfter(evictions);
   }
@@ -337,15 +349,18 @@ public final class ClusterEvents
         sender);
   }
 
-  /** Calls no more listeners. This is for the starter, and may change in any release. */
+  /**
+   * Delivers pending events within the timeout, then stops calling listeners. This method is
+   * internal to the starter and may change in any release.
+   */
   @Override
   public void beforeDestruction(Duration timeout) {
     connection.current().ifPresent(open -> open.stopReceiving(timeout));
     try {
-      // The first event may be yet to come, and these are lazy beans.
+      // Create these lazy beans while Spring still can: the first event may come during shutdown.
       var unused = List.of(parts.start().get(), types.get(), codecs.get());
     } catch (BeansException e) {
-      // If that event does come, its publisher gets the failure.
+      // If an event is published later, that call reports the failure.
     }
   }
 
@@ -355,7 +370,7 @@ public final class ClusterEvents
   }
 
   /**
-   * Sends an event at once, outside any transaction, to an application that has no channels. It
+   * Sends an event at once, outside any transaction, to a member whose version has no channels. It
    * blocks only while the node shuts down.
    */
   void sendToOldMember(Node member, Object event) {
@@ -364,8 +379,8 @@ public final class ClusterEvents
   }
 
   /**
-   * Handles a user message if it is the cluster event of a version without channels. The starter
-   * calls this itself, unless the application's own {@code Config} has a delegate.
+   * Handles a user message if it is a cluster event from an older version without channels. The
+   * starter calls this itself, unless the application's own {@code Config} has a delegate.
    *
    * @return false if the message is not a cluster event
    */

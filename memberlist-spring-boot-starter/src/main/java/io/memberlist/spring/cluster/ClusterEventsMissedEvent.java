@@ -5,8 +5,8 @@ import io.memberlist.channel.Gap;
 import org.springframework.context.ApplicationEvent;
 
 /**
- * Published when this instance may have missed cluster events of another member. It comes in turn
- * with that member's events, so a listener can reload whatever those events keep up to date.
+ * Published when this instance may have missed cluster events of another member. It is delivered in
+ * order with that member's events, so a listener can reload whatever those events keep up to date.
  *
  * <p>{@link Gap.Cause#SENDER_FAILED} is also reported for a member that has never published,
  * because its first event may have been lost with it. That applies to members that look like an
@@ -41,7 +41,7 @@ public final class ClusterEventsMissedEvent extends ApplicationEvent {
     return sender;
   }
 
-  /** Returns why they may be missing. */
+  /** Returns why events may be missing. */
   public Gap.Cause getCause() {
     return cause;
   }

@@ -31,8 +31,9 @@ public sealed class JsonClusterEventCodec implements ClusterEventCodec
   /**
    * Creates a codec that asks for each mapper once, on the first event.
    *
-   * @param application returns the application's mapper, or else the standard one that it is given
-   * @param standard creates a mapper that is alike in all applications
+   * @param application returns the application's mapper, or the supplied standard mapper if it has
+   *     none
+   * @param standard creates a mapper that is configured identically in all applications
    */
   public JsonClusterEventCodec(
       Function<Supplier<JsonMapping>, JsonMapping> application, Supplier<JsonMapping> standard) {
@@ -64,11 +65,12 @@ public sealed class JsonClusterEventCodec implements ClusterEventCodec
   }
 
   /**
-   * The event in a form that every application reads.
+   * Returns the event in the common form, which is the standard mapper's JSON that every
+   * application can read.
    *
-   * @param body the event as its application is set up
-   * @return empty if that is the common form already, null if something would be lost in it, or if
-   *     the application has its own form for a node in the event
+   * @param body the event as written by {@link #write}
+   * @return an empty array if {@code body} already is the common form; null if that form would lose
+   *     data, or if the application serializes a {@code Node} in the event in its own way
    */
   public byte @Nullable [] common(Object event, byte[] body) {
     if (standard == null) {
@@ -77,12 +79,13 @@ public sealed class JsonClusterEventCodec implements ClusterEventCodec
     try {
       var common = standard.get().write(event);
       var back = read(standard.get(), common, event.getClass(), false);
-      // An entity's equals comes last, because it may load a lazy field, or follow a cycle.
+      // Compare the bytes first, because an entity's equals may load a lazy field or follow a
+      // cycle.
       boolean whole = Arrays.equals(write(back), body) || event.equals(back);
       if (!whole || Arrays.equals(common, body)) {
         return whole ? THE_SAME : null;
       }
-      // An application's own form of a node stays, not least because older members read no other.
+      // Keep the application's own JSON for a Node, partly because older versions read only that.
       int nodes = standard.get().countNodes(event);
       return nodes > 0 && mapper.get().countNodes(event) < nodes ? null : common;
     } catch (RuntimeException | StackOverflowError e) {
@@ -90,7 +93,7 @@ public sealed class JsonClusterEventCodec implements ClusterEventCodec
     }
   }
 
-  /** Writes only the common form, or returns null if this value cannot be written in it. */
+  /** Writes the event with the standard mapper only, or returns null if that is not possible. */
   public byte @Nullable [] writeCommon(Object event) {
     try {
       return standard == null ? null : standard.get().write(event);
@@ -100,9 +103,9 @@ public sealed class JsonClusterEventCodec implements ClusterEventCodec
   }
 
   /**
-   * Reads what {@link #common} has written.
+   * Reads an event from its {@linkplain #common common form}, falling back to {@code body}.
    *
-   * @throws RuntimeException if neither form is such an event
+   * @throws RuntimeException if neither form is a valid event of the type
    */
   public <T> T readCommon(byte[] common, byte[] body, Class<T> type) {
     if (standard == null) {
@@ -123,7 +126,7 @@ public sealed class JsonClusterEventCodec implements ClusterEventCodec
         try {
           return read(each, body, type, true);
         } catch (RuntimeException e) {
-          // the next one may know the fields
+          // Try the next mapper, which may know all the fields.
         }
       }
     }

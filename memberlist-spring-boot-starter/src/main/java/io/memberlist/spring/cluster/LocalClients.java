@@ -6,7 +6,8 @@ import org.springframework.messaging.simp.SimpMessageType;
 
 /**
  * Keeps a STOMP message on the instance that sends it. Use it in code that runs on every instance,
- * such as a listener of cluster events, or each client gets one copy from each instance:
+ * such as a listener of cluster events, where each client would otherwise get one copy per
+ * instance:
  *
  * <pre>{@code
  * template.convertAndSend("/topic/clock", now, LocalClients.only());

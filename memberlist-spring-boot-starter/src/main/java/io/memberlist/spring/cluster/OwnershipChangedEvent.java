@@ -12,8 +12,8 @@ import org.springframework.context.ApplicationEvent;
 
 /**
  * Published when keys may have moved: when the instances change, and when this one gives up or
- * takes over keys. Keys cannot be listed, so ask {@link Ownership#isMine} about those that you care
- * for. Changes that happen while a listener is busy become one event.
+ * takes over keys. Keys cannot be listed, so ask {@link Ownership#isMine} about the ones you need.
+ * Changes that happen while a listener is busy are merged into one event.
  *
  * <p>An instance with a listener for this type takes a share of the keys.
  */
@@ -46,12 +46,12 @@ public final class OwnershipChangedEvent extends ApplicationEvent {
     return change.instances();
   }
 
-  /** Returns the shards of that name that this instance has taken over since the last event. */
+  /** Returns the shards of the named set that this instance has taken over since the last event. */
   public Set<Integer> gained(String shards) {
     return change.gained().getOrDefault(shards, Set.of());
   }
 
-  /** Returns the shards of that name that this instance has given up since the last event. */
+  /** Returns the shards of the named set that this instance has given up since the last event. */
   public Set<Integer> lost(String shards) {
     return change.lost().getOrDefault(shards, Set.of());
   }

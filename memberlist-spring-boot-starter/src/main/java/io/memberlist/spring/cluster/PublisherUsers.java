@@ -8,7 +8,10 @@ import java.util.Arrays;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 
-/** Finds the beans that will get the publisher, by their declarations and without creating any. */
+/**
+ * Finds the beans that inject a {@link ClusterEventPublisher}, from their declarations and without
+ * creating them.
+ */
 final class PublisherUsers {
 
   private PublisherUsers() {}
@@ -21,7 +24,7 @@ final class PublisherUsers {
     try {
       var declared = beans.getType(name, false);
       if (declared == CacheEvictions.class || declared == ReactiveEvents.class) {
-        return false; // They hold the publisher, but find their transactions without hooks.
+        return false; // These hold the publisher, but need no Reactor hooks to find transactions.
       }
       for (var type = declared;
           type != null && !HeardTypes.isOfSpring(type);
@@ -44,7 +47,10 @@ final class PublisherUsers {
     return Arrays.stream(creator.getGenericParameterTypes()).anyMatch(PublisherUsers::isPublisher);
   }
 
-  /** A provider counts too, because Spring records no dependency when a bean asks it. */
+  /**
+   * Returns whether the type is the publisher or has it as a type argument. That covers providers,
+   * for which Spring records no dependency.
+   */
   private static boolean isPublisher(Type type) {
     if (type instanceof ParameterizedType generic) {
       return isPublisher(generic.getRawType())

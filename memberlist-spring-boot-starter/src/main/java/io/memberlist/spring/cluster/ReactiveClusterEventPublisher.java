@@ -11,7 +11,7 @@ public interface ReactiveClusterEventPublisher {
 
   /**
    * Returns a {@code Mono} that publishes an event each time it is subscribed, with the guarantees
-   * of {@link ClusterEventPublisher#publish}, whose exceptions it emits as errors.
+   * of {@link ClusterEventPublisher#publish}, and emits that method's exceptions as errors.
    *
    * <p>If the subscriber's context has a transaction, the {@code Mono} completes at once and the
    * event is sent after the commit. It is not sent after a rollback, or if the outcome is unknown.

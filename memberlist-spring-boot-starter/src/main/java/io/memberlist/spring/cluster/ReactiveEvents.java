@@ -8,11 +8,17 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 import reactor.core.publisher.Mono;
 
-/** Keeps the types of Reactor, which is optional, out of {@link ClusterEvents}. */
+/**
+ * The reactive publisher. It is separate from {@link ClusterEvents} because Reactor is an optional
+ * dependency.
+ */
 record ReactiveEvents(ClusterEvents events, String target, @Nullable String member)
     implements ReactiveClusterEventPublisher {
 
-  /** The key of ObservationThreadLocalAccessor, whose class needs an optional library. */
+  /**
+   * A copy of {@code ObservationThreadLocalAccessor.KEY}, because that class needs an optional
+   * library.
+   */
   private static final String OBSERVATION = "micrometer.observation";
 
   @Override

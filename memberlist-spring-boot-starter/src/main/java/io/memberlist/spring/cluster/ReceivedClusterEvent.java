@@ -46,7 +46,7 @@ public final class ReceivedClusterEvent<T> implements ResolvableTypeProvider {
     return instant;
   }
 
-  /** Returns whether this application published it. */
+  /** Returns whether this instance published the event. */
   public boolean isLocal() {
     return local;
   }

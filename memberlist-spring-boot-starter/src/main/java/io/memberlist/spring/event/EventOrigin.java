@@ -7,7 +7,7 @@ import java.time.Instant;
  * Where and when an event happened. Required to create any {@link MemberlistEvent}.
  *
  * @param memberlist the node that the event concerns or that observed it
- * @param sequence place in the order of events, from 1
+ * @param sequence the event's sequence number, starting at 1
  * @param at when it happened, which may be long before a slow listener sees it
  */
 public record EventOrigin(Memberlist memberlist, long sequence, Instant at) {}

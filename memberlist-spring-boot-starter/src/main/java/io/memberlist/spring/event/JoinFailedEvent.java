@@ -20,7 +20,7 @@ public class JoinFailedEvent extends MemberlistEvent {
    *
    * @param origin where and when it happened
    * @param attempt the attempt number, starting at 1
-   * @param failures reason by seed
+   * @param failures the failure reason for each seed
    * @param nextDelay pause before the next attempt, null if there is none
    */
   public JoinFailedEvent(

@@ -8,7 +8,7 @@ import org.springframework.context.ApplicationEvent;
 
 /**
  * Base class for events about a node or its cluster. The source is the {@link Memberlist}, and the
- * timestamp is when the event occurred. Jackson writes an event's facts, and never its source.
+ * timestamp is when the event occurred. Jackson serializes an event's data, but never its source.
  */
 public abstract class MemberlistEvent extends ApplicationEvent {
   private static final long serialVersionUID = 1L;
@@ -25,9 +25,9 @@ public abstract class MemberlistEvent extends ApplicationEvent {
     this.sequence = origin.sequence();
   }
 
-  // The source is a bean and no data, so annotations hide it from every mapper of Jackson 2
-  // and 3. On a public type they must have no elements, or users without Jackson get a warning
-  // from their compiler.
+  // The source is a bean, not data, so @JsonIgnore hides it from Jackson 2 and 3. On a public
+  // type, Jackson annotations must have no attributes, or users without Jackson get a compiler
+  // warning.
   @JsonIgnore
   @Override
   public Object getSource() {
@@ -42,7 +42,7 @@ public abstract class MemberlistEvent extends ApplicationEvent {
 
   /**
    * Returns the sequence number, which starts at 1 and increases by one per event, even across node
-   * restarts. Messages are numbered separately.
+   * restarts. {@link MessageReceivedEvent}s have a sequence of their own.
    */
   public long getSequence() {
     return sequence;

@@ -27,7 +27,10 @@ public class MemberlistFailedEvent extends MemberlistStoppedEvent {
     return cause;
   }
 
-  /** JSON has the error as text, because the fields of an exception may refer to anything. */
+  /**
+   * Returns the error as text for JSON, because an exception's fields may refer to arbitrary
+   * objects.
+   */
   @JsonProperty
   String cause() {
     return String.valueOf(cause);

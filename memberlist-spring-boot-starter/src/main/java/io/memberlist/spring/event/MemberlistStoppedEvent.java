@@ -2,7 +2,8 @@ package io.memberlist.spring.event;
 
 /**
  * Published when the local node has stopped. This is its last event until it restarts. If the
- * context is closing, the node may still send for the application's remaining work.
+ * context is closing, the node may still send messages on behalf of the application's remaining
+ * work.
  */
 public class MemberlistStoppedEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;

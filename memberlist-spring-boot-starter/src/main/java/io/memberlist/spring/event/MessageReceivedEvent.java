@@ -1,6 +1,9 @@
 package io.memberlist.spring.event;
 
-/** Published on the library's message thread when a user message arrives. Numbered separately. */
+/**
+ * Published on the library's message thread when a user message arrives. These events have their
+ * own sequence numbers.
+ */
 public class MessageReceivedEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 

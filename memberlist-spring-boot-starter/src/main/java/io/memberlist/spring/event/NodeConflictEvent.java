@@ -7,7 +7,7 @@ import io.memberlist.Node;
  * Published when a node at another address claims the name of a known node. The claim is rejected.
  * {@link #getNode()} is the node that this instance knows under the name, and {@link #getOther()}
  * is the one at the other address. If this instance joins under a name that is taken, they are the
- * local node and the name's owner.
+ * local node and the name's owner, respectively.
  */
 public class NodeConflictEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
@@ -19,7 +19,7 @@ public class NodeConflictEvent extends NodeEvent {
    *
    * @param origin where and when it happened
    * @param node the node immediately after the change
-   * @param other the claimant
+   * @param other the node that claims the name
    */
   public NodeConflictEvent(EventOrigin origin, Node node, Node other) {
     super(origin, node);

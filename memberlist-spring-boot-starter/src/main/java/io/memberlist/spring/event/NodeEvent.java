@@ -48,8 +48,8 @@ public abstract class NodeEvent extends MemberlistEvent {
   /** Returns whether this event is about the local node. */
   @JsonProperty
   public synchronized boolean isLocal() {
-    // Not in the constructor: events are created on a background thread even if nobody listens, and
-    // a call from there would corrupt the stubbing of a node that a test has wrapped in a spy.
+    // Resolved lazily, because the constructor runs on a background thread even if nobody listens.
+    // A call to the node from there would corrupt the stubbing of a test's spy.
     if (unresolved) {
       var config = getMemberlist().config();
       var name = config == null ? null : config.name();
@@ -62,7 +62,10 @@ public abstract class NodeEvent extends MemberlistEvent {
     return local;
   }
 
-  /** A default name that is taken gets a suffix at the join, and then means another member. */
+  /**
+   * Returns whether this event is about the local node under its earlier name. If the default name
+   * is taken, the node adds a suffix when it joins, and the old name then refers to another member.
+   */
   private boolean wasRenamedTo(String name) {
     return name.startsWith(node.name() + "-")
         && getMemberlist()

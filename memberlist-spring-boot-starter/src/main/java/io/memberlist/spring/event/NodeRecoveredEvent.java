@@ -25,7 +25,10 @@ public class NodeRecoveredEvent extends NodeEvent {
     this.accusers = List.copyOf(accusers);
   }
 
-  /** Returns the accusers of the preceding {@link NodeSuspectedEvent}, as an immutable list. */
+  /**
+   * Returns the names of the nodes that reported the suspicion, as in the preceding {@link
+   * NodeSuspectedEvent}. The list is immutable.
+   */
   @JsonProperty
   public List<String> getAccusers() {
     return accusers;

@@ -27,10 +27,10 @@ public class NodeSuspectedEvent extends NodeEvent {
   }
 
   /**
-   * Returns the name of the node whose accusation began the suspicion here, which may be the local
-   * node. The list is immutable. Later accusers cause no event; {@link
-   * io.memberlist.Memberlist#details} lists those that shorten the suspicion: by default at most
-   * two, and none among three members.
+   * Returns an immutable list with the name of the node that first reported the suspicion to this
+   * instance, which may be the local node. Later reports cause no event. {@link
+   * io.memberlist.Memberlist#details} lists those that shorten the suspicion timeout: by default at
+   * most two, and none in a cluster of three.
    */
   @JsonProperty
   public List<String> getAccusers() {

@@ -8,7 +8,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.springframework.aot.hint.annotation.Reflective;
 
-/** Names a {@link Question}. No class name travels, so each application may have its own copy. */
+/**
+ * Gives a {@link Question} type its name on the wire. Class names are never sent, so each
+ * application may have its own copy of the type.
+ */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented

@@ -13,10 +13,11 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <p>The method takes the request, and optionally the name of the asking member as a {@code
  * String}. It returns the answer, or a {@code CompletionStage} or {@code Mono} of it; for a {@code
- * Question<Void>} it may be {@code void}. The asker gets the text of an exception as a failure.
+ * Question<Void>} it may be {@code void}. If it throws, the sender receives a failure with the
+ * exception's text.
  *
- * <p>The method runs at most once for each request, on several threads at a time. It may block, and
- * may ask in turn.
+ * <p>The method runs at most once for each request, and may run on several threads at a time. It
+ * may block, and may send requests of its own.
  *
  * <p>An instance runs up to {@code memberlist.requests.handlers} handlers at a time. Further
  * requests wait, and are not handled if their time runs out meanwhile. So that slow requests cannot

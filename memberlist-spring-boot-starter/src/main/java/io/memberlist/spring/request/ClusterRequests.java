@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends requests, which {@link ClusterRequestHandler} methods answer. Each addressee ends as a
- * value, a failure or missing, and the future completes with the last of them. It never fails, and
- * its dependent stages may block. A request is sent at once, even within a transaction.
+ * Sends requests, which {@link ClusterRequestHandler} methods answer. Each addressee's answer is a
+ * value, a failure or missing, and the future completes once all of them are settled. The future
+ * never completes exceptionally, and its dependent stages may block. A request is sent at once,
+ * even within a transaction.
  *
  * <p>No method blocks. Each throws an {@link IllegalArgumentException} if the request is not
  * declared properly or is too large, a {@link java.util.concurrent.RejectedExecutionException} if
- * too many are open, and an {@link IllegalStateException} if the node is not running.
+ * too many requests are pending, and an {@link IllegalStateException} if the node is not running.
  */
 public final class ClusterRequests {
 
@@ -27,7 +28,7 @@ public final class ClusterRequests {
     this.timeout = timeout;
   }
 
-  /** Returns a copy whose requests wait for another time, above 0 and at most 60 s. */
+  /** Returns a copy with a different timeout, which must be positive and at most 60 s. */
   public ClusterRequests withTimeout(Duration timeout) {
     return new ClusterRequests(node, timeout);
   }

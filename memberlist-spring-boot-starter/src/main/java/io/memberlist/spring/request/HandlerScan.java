@@ -14,7 +14,7 @@ public final class HandlerScan {
 
   private HandlerScan() {}
 
-  /** Opens the node's requests if a bean has a handler, even if that bean is lazy. */
+  /** Starts answering requests if any bean, even a lazy one, has a handler method. */
   public static void registerHandlersIfAny(ApplicationContext context) {
     HandlerSearch.registerHandlersIfAny(context);
   }

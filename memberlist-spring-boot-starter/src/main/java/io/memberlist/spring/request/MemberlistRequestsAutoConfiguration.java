@@ -28,7 +28,10 @@ public final class MemberlistRequestsAutoConfiguration {
 
   MemberlistRequestsAutoConfiguration() {}
 
-  /** The only eager bean: it creates the others if the application has a handler. */
+  /**
+   * Creates the lazy request beans at startup if the application has a handler. This is the only
+   * eager bean here.
+   */
   @Bean
   @Lazy(false)
   static SmartInitializingSingleton memberlistHandlerScan(ConfigurableApplicationContext context) {

@@ -9,11 +9,11 @@ import java.util.Map;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.util.unit.DataSize;
 
-/** Properties {@code memberlist.requests.*}: the bounds of asking and answering. */
+/** Properties {@code memberlist.requests.*}: the limits on sending and answering requests. */
 @ConfigurationProperties("memberlist.requests")
 public class MemberlistRequestsProperties {
 
-  /** The property for each component of {@link RequestLimits}, which refusals name. */
+  /** Maps each component of {@link RequestLimits} to its property, for use in error messages. */
   static final Map<String, String> SETTINGS =
       Map.of(
           "timeout", "memberlist.requests.timeout",
@@ -72,7 +72,10 @@ public class MemberlistRequestsProperties {
     this.handlers = handlers;
   }
 
-  /** These properties are no bean, so that only an application that uses them binds them. */
+  /**
+   * Validates the properties and converts them to limits. This class is not a bean, so that only
+   * applications that use requests bind it.
+   */
   RequestLimits toLimits() {
     var violations = new PropertyViolations("memberlist.requests.").positive("timeout", timeout);
     if (timeout.compareTo(RequestLimits.MAX_TIMEOUT) > 0) {

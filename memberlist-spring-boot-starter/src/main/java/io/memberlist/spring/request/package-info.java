@@ -5,8 +5,8 @@
  * io.memberlist.spring.request.ClusterRequest} names. {@link
  * io.memberlist.spring.request.ClusterRequests} sends it, and a {@link
  * io.memberlist.spring.request.ClusterRequestHandler} answers it. {@link
- * io.memberlist.spring.request.MemberlistRequestsAutoConfiguration} sets that up within the bounds
- * of {@link io.memberlist.spring.request.MemberlistRequestsProperties}.
+ * io.memberlist.spring.request.MemberlistRequestsAutoConfiguration} creates the beans, with the
+ * limits in {@link io.memberlist.spring.request.MemberlistRequestsProperties}.
  */
 @NullMarked
 package io.memberlist.spring.request;
