@@ -11,15 +11,22 @@ import java.util.Map;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * What the cluster knows about the processes at given addresses. Another registry learns of a
- * change much later, so its entries are checked against this. Immutable.
+ * The state of the member, or former member, at each HTTP address. Entries from other registries,
+ * such as Eureka, are checked against it, because those registries learn of changes much later.
+ * Immutable.
  */
 final class AddressStates {
 
-  /** Eureka's default caches together list an instance for 95 s after it has deregistered. */
+  /**
+   * How long to avoid the address of a member that left. With its default caches, Eureka lists an
+   * instance for 95 s after it deregisters.
+   */
   private static final Duration LISTED_AFTER_LEAVING = Duration.ofMinutes(2);
 
-  /** No new process has taken over the address of a departed one and registered this soon. */
+  /**
+   * The shortest time in which a new process could take over a departed member's address and
+   * register.
+   */
   private static final Duration FASTEST_RESTART = Duration.ofSeconds(5);
 
   private enum Member {
@@ -59,7 +66,10 @@ final class AddressStates {
     return basis == recentlyGone;
   }
 
-  /** Returns the entries against which nothing is known. */
+  /**
+   * Returns the entries that are safe to call, omitting members that refuse traffic, are avoided as
+   * suspects, or departed recently.
+   */
   List<ServiceInstance> callable(List<ServiceInstance> entries) {
     return entries.stream().filter(entry -> isCallable(Addresses.of(entry))).toList();
   }
@@ -78,9 +88,9 @@ final class AddressStates {
   }
 
   /**
-   * Returns the entries that are worth a try when nothing else remains: those that only fell
-   * silent, or else the one that has been gone longest, where a process without the starter may
-   * have started since.
+   * Returns the entries to try when no other remains: those that merely stopped answering gossip.
+   * If there are none, returns the one that departed longest ago (over 5 s), because a process
+   * without the starter may now use its address.
    */
   List<ServiceInstance> doubtful(List<ServiceInstance> entries) {
     var silent = entries.stream().filter(entry -> isSilent(Addresses.of(entry))).toList();

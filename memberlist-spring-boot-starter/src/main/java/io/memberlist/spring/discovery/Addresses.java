@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.springframework.cloud.client.ServiceInstance;
 
-/** Spells HTTP addresses as {@code host:port} in one way, so that they can be compared. */
+/** Normalizes HTTP addresses to {@code host:port}, so that they can be compared. */
 final class Addresses {
 
   private Addresses() {}
@@ -15,7 +15,10 @@ final class Addresses {
     return spell(String.valueOf(instance.getHost()), Integer.toString(instance.getPort()));
   }
 
-  /** Returns every address under which a member is known: ours, and that of another registry. */
+  /**
+   * Returns the HTTP addresses by which a member is known, including the one that another registry
+   * lists.
+   */
   static Set<String> of(Node node) {
     var tags = node.tags();
     var all = new HashSet<String>();

@@ -42,7 +42,10 @@ public final class Heartbeats
 
   private static final long MIN_INTERVAL_MILLIS = 100;
 
-  /** A failed instance drops out of the list for monitors by time alone, without an event. */
+  /**
+   * How often to refresh the list for monitoring tools. A failed instance expires from that list
+   * without any event.
+   */
   private static final long EXPIRY_CHECK_SECONDS = 10;
 
   private final Instances instances;
@@ -56,7 +59,10 @@ public final class Heartbeats
   /** The instances at the last heartbeat. Confined to the timer's thread. */
   private Map<String, List<MemberlistServiceInstance>> lastPublished = Map.of();
 
-  /** The value of the last heartbeat, which must differ from the next. Confined likewise. */
+  /**
+   * The value of the last heartbeat, which the next one must not repeat. Confined to the timer's
+   * thread.
+   */
   private long lastValue = -1;
 
   /**
@@ -99,7 +105,7 @@ public final class Heartbeats
       }
       if (instances.listsUnavailable() && expiryScheduled.compareAndSet(false, true)) {
         timer.scheduleWithFixedDelay(
-            () -> timer.execute(this::publishIfChanged), // an exception would end the repetition
+            () -> timer.execute(this::publishIfChanged), // so an exception cannot end the schedule
             EXPIRY_CHECK_SECONDS,
             EXPIRY_CHECK_SECONDS,
             TimeUnit.SECONDS);
@@ -126,7 +132,9 @@ public final class Heartbeats
     timer.shutdownNow();
   }
 
-  /** Keeps its source, which leads to the encryption key, out of JSON. */
+  /**
+   * A heartbeat whose JSON omits the source, through which a mapper could reach the encryption key.
+   */
   @JsonIgnoreProperties("source")
   private static final class Heartbeat extends HeartbeatEvent {
     private static final long serialVersionUID = 1L;
@@ -136,8 +144,11 @@ public final class Heartbeats
     }
   }
 
-  /** Reads the configuration on demand, for the same reason as {@link NodeEvent#isLocal}. */
-  @JsonIncludeProperties("timestamp") // its source and the configuration lead to the key
+  /**
+   * A registration event that reads the node's configuration only on demand. A call from the event
+   * thread would corrupt the stubbing of a test's spy on the node.
+   */
+  @JsonIncludeProperties("timestamp") // the other properties expose the encryption key
   private static final class LazyRegisteredEvent<T> extends InstanceRegisteredEvent<T> {
     private static final long serialVersionUID = 1L;
 

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last addresses of one service's instances that fell silent. They often still answer, because
- * it may be this node that is cut off from gossip.
+ * Finds the last known addresses of a service's instances that stopped answering gossip. They often
+ * still accept calls, because this node may be the one that is cut off.
  */
 final class LastResort {
 
@@ -26,7 +26,10 @@ final class LastResort {
     this.instances = instances;
   }
 
-  /** Returns the instances lost within the limit. It is asked only when no instance remains. */
+  /**
+   * Returns the instances that stopped answering and were declared dead less than {@code limit}
+   * ago. Called only when the service has no other instance.
+   */
   List<MemberlistServiceInstance> within(Duration limit) {
     var found = new ArrayList<MemberlistServiceInstance>();
     for (var departure : instances.recentlyGone().all()) {
@@ -63,7 +66,9 @@ final class LastResort {
     }
   }
 
-  /** Notes that the service has instances. */
+  /**
+   * Records that the service has instances again, and logs it if the last addresses were in use.
+   */
   void notNeeded() {
     if (inUse.get() && inUse.compareAndSet(true, false)) {
       log.info("'{}' has instances again, so its last addresses are no longer called.", serviceId);

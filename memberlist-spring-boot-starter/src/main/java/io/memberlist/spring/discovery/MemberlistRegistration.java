@@ -13,14 +13,14 @@ import org.springframework.cloud.client.serviceregistry.Registration;
 /** The local application's service instance, as currently announced. */
 public final class MemberlistRegistration implements Registration, AopInfrastructureBean {
 
-  @JsonIgnore private final Memberlist memberlist; // leads to the encryption key
+  @JsonIgnore private final Memberlist memberlist; // JSON would expose the encryption key
   @JsonIgnore private final NodeTags tags;
 
   /**
    * Creates a registration for the local instance.
    *
    * @param memberlist the node
-   * @param tags what it announces
+   * @param tags the tags that the node announces
    */
   public MemberlistRegistration(Memberlist memberlist, NodeTags tags) {
     this.memberlist = memberlist;

@@ -24,7 +24,7 @@ public final class MemberlistServiceInstance implements ServiceInstance {
           ServiceTags.MANAGEMENT_PATH, "management.context-path");
 
   private final Node node;
-  @JsonIgnore private final UnaryOperator<Node> rttSource; // leads to the encryption key
+  @JsonIgnore private final UnaryOperator<Node> rttSource; // could expose the encryption key
   private final String serviceId;
   private final URI uri;
   private final Map<String, String> metadata;
@@ -133,9 +133,10 @@ public final class MemberlistServiceInstance implements ServiceInstance {
   }
 
   /**
-   * Returns the member's tags, plus {@code management.port} if the actuator uses a separate port,
-   * {@code management.scheme} if that has another scheme, and {@code management.context-path} if
-   * its path is not {@code /actuator}.
+   * Returns the member's tags, except the starter's own {@code boot.*} tags. The map also has
+   * {@code management.port} and {@code management.scheme} if the actuator's port or scheme differs
+   * from the web server's, and {@code management.context-path} if its path is not {@code
+   * /actuator}.
    */
   @Override
   public Map<String, String> getMetadata() {

@@ -33,10 +33,10 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
    * Supplies instances of one service.
    *
    * @param serviceId name of the service
-   * @param instances what members offer
+   * @param instances the service instances in the cluster
    * @param zone the local zone, to prefer its instances; null to prefer none
    * @param local name of the local node, to prefer the nearest instances; null to prefer none
-   * @param others supplies what no member offers; may be null
+   * @param others the fallback if no member offers the service; may be null
    */
   public MemberlistServiceInstanceListSupplier(
       String serviceId,
@@ -47,7 +47,7 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
     this(serviceId, instances, new RecentFailures(Duration.ZERO), () -> zone, local, others);
   }
 
-  /** Supplies members only, and avoids those whose calls have just failed. */
+  /** Creates a supplier that has no fallback and avoids members whose calls have just failed. */
   public MemberlistServiceInstanceListSupplier(
       String serviceId,
       Instances instances,
@@ -89,7 +89,7 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
         });
   }
 
-  /** Returns the preferred members. */
+  /** Returns the members to call, narrowed by recent failures, zone and round-trip time. */
   List<ServiceInstance> offered() {
     var offered = failures.avoid(instances.of(serviceId));
     var last = selection;
@@ -107,7 +107,10 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
     return last.preferred;
   }
 
-  /** Returns the preferred among instances that are no members, and so have no round-trip time. */
+  /**
+   * Narrows the given instances by recent failures and zone. They are not current members, so they
+   * have no round-trip time.
+   */
   List<ServiceInstance> preferredOf(List<? extends ServiceInstance> all) {
     var ownZone = zone.get();
     var working = failures.avoid(List.<ServiceInstance>copyOf(all));

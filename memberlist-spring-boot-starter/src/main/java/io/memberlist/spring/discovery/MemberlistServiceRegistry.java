@@ -24,7 +24,7 @@ public final class MemberlistServiceRegistry
    * Creates a registry without changing the instance's status.
    *
    * @param outOfService called with true to take the instance out of service, false to restore it
-   * @param announced whether it is announced as accepting traffic
+   * @param announced tells whether the instance is announced as accepting traffic
    */
   public MemberlistServiceRegistry(Consumer<Boolean> outOfService, BooleanSupplier announced) {
     this.outOfService = outOfService;
@@ -33,7 +33,7 @@ public final class MemberlistServiceRegistry
 
   @Override
   public void register(@Nullable MemberlistRegistration registration) {
-    // the node announces itself
+    // Nothing to do: the node announces itself.
   }
 
   @Override
@@ -50,7 +50,7 @@ public final class MemberlistServiceRegistry
    * Announces the status.
    *
    * @param status {@code UP} or {@code OUT_OF_SERVICE}
-   * @throws IllegalArgumentException if it is something else
+   * @throws IllegalArgumentException for any other status
    */
   @Override
   public void setStatus(MemberlistRegistration registration, String status) {

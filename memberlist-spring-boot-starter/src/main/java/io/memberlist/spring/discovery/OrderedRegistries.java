@@ -12,8 +12,9 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Supplies the instances of the first registry that has any, where the cluster is one registry
- * among others. Whichever lists an instance, the cluster's knowledge of that process decides.
+ * Asks the cluster and other registries, such as Eureka, in order, and supplies the first non-empty
+ * result. Entries from other registries are filtered by what the cluster knows about their
+ * addresses.
  *
  * @hidden
  */
@@ -21,7 +22,7 @@ import reactor.core.publisher.Mono;
 public final class OrderedRegistries implements ServiceInstanceListSupplier {
 
   /**
-   * Another registry.
+   * A service registry other than the cluster, such as Eureka.
    *
    * @param order the order of its discovery client
    * @param supplier supplies its instances of the service

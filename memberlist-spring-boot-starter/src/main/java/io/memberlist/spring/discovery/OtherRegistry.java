@@ -27,14 +27,20 @@ public final class OtherRegistry
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 
-  /** Eureka's statuses that give an instance no calls; other registries know only the first. */
+  /**
+   * The Eureka statuses in which an instance gets no calls. Other registries know only {@code
+   * OUT_OF_SERVICE}.
+   */
   private static final Set<String> OUT = Set.of("OUT_OF_SERVICE", "DOWN", "STARTING");
 
   private final BeanFactory beans;
   private final ServiceAnnouncement announcement;
   private long changes;
 
-  /** Announces the address that the other registry lists, and follows the status there. */
+  /**
+   * Creates the listener, and has the node announce the address under which the other registry
+   * lists this instance.
+   */
   public OtherRegistry(BeanFactory beans, ServiceAnnouncement announcement) {
     this.beans = beans;
     this.announcement = announcement;
@@ -78,8 +84,8 @@ public final class OtherRegistry
   }
 
   /**
-   * Asks for the status whenever the other registry's client has fetched news, because an operator
-   * can also set it on that registry's server.
+   * Reads this instance's status from the other registry on each of its heartbeats, because an
+   * operator can also change the status on that registry's server.
    */
   @Override
   public void onApplicationEvent(HeartbeatEvent event) {
@@ -98,14 +104,20 @@ public final class OtherRegistry
     return changes;
   }
 
-  /** A status that was read before the application's latest change is outdated. */
+  /**
+   * Announces a status read from the other registry, unless the application has set one since the
+   * read began.
+   */
   private synchronized void follow(@Nullable Object status, long changesBefore) {
     if (status instanceof String text && changes == changesBefore) {
       statusSet(text);
     }
   }
 
-  /** Of Eureka's two statuses, only the override is an operator's; the other lags behind ours. */
+  /**
+   * Returns this instance's status in the other registry. For Eureka that is the overridden status,
+   * which operators set; its ordinary status lags behind the cluster's.
+   */
   private @Nullable Object status() {
     var registry = registry();
     var registration = registration();

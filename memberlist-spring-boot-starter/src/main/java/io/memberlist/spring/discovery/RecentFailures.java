@@ -24,8 +24,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.web.servlet.function.ServerResponse;
 
 /**
- * Keeps calls away from the instances of one service whose calls have just failed. After the pause
- * an instance gets one call as a trial, and its full share once that has succeeded.
+ * Keeps calls away from the instances of one service whose calls have just failed. After a pause,
+ * such an instance gets one trial call, and returns to normal use if that succeeds.
  *
  * @hidden
  */
@@ -35,10 +35,16 @@ public final class RecentFailures
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 
-  /** These statuses speak of the instance or the way to it, and others of the single request. */
+  /**
+   * The HTTP statuses that indicate a problem with the instance or the route to it, rather than
+   * with one request.
+   */
   private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504);
 
-  /** One instance in so many stays in use, so that many failures cannot overload the last few. */
+  /**
+   * At least one in this many instances stays in use, so that widespread failures do not overload
+   * the remaining few.
+   */
   private static final int KEEP_ONE_IN = 4;
 
   private static final int FORGET_AFTER_PAUSES = 12;
@@ -54,7 +60,7 @@ public final class RecentFailures
   private final LongSupplier nanos;
   private final Map<String, Pause> pauses = new ConcurrentHashMap<>();
 
-  /** Creates a record of failures that avoids an instance for the given time; zero for never. */
+  /** Creates a tracker that avoids a failed instance for the given time. Zero disables it. */
   public RecentFailures(Duration pause) {
     this(pause, System::nanoTime);
   }
@@ -105,7 +111,10 @@ public final class RecentFailures
         || (status != null && UNAVAILABLE.contains(status.value()));
   }
 
-  /** The gateway for Spring MVC reports its own kind of response, unlike all other clients. */
+  /**
+   * Returns the response's HTTP status, or null if it is unknown. Spring Cloud Gateway for MVC
+   * reports a {@code ServerResponse}; other clients report {@code ResponseData}.
+   */
   private static @Nullable HttpStatusCode status(@Nullable Object response) {
     if (response instanceof ResponseData data) {
       return data.getHttpStatus();

@@ -22,12 +22,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecentlyGone {
 
-  /** Eureka's default lease, eviction and caches together list a failed instance this long. */
+  /**
+   * How long a departure is remembered. With its default lease, eviction and caches, Eureka lists a
+   * failed instance for this long.
+   */
   static final Duration MEMORY = Duration.ofMinutes(5);
 
   private static final Duration LONGEST_SUSPICION = Duration.ofHours(1);
 
-  /** An instance that is no member any more. */
+  /** An instance that has left or failed. */
   final class Departure {
     private final Node node;
     private final Set<String> addresses;
@@ -55,7 +58,10 @@ final class RecentlyGone {
       return Duration.ofNanos(nanos.getAsLong() - sinceNanos);
     }
 
-    /** Returns whether it only fell silent: it neither said goodbye nor was seen to crash. */
+    /**
+     * Returns whether the instance merely stopped answering, as opposed to leaving or being seen to
+     * crash.
+     */
     boolean lost() {
       return lost;
     }
@@ -87,7 +93,10 @@ final class RecentlyGone {
     this.nanos = nanos;
   }
 
-  /** Notes a member that is suspected or gone, since nobody may ask before its record changes. */
+  /**
+   * Records a member that is suspected, has left or has failed. The event listener calls this too,
+   * because the member's state may change again before the next lookup.
+   */
   synchronized void note(Node node) {
     if (node.state() == NodeState.ALIVE || !node.tags().containsKey(ServiceTags.PORT)) {
       return;
@@ -113,8 +122,8 @@ final class RecentlyGone {
   }
 
   /**
-   * Returns the departures, oldest first; some may be older than {@link #MEMORY}. The list keeps
-   * its identity until the members change.
+   * Returns the departures, oldest first; some may be older than {@link #MEMORY}. The same list
+   * object is returned until the members change.
    */
   List<Departure> all() {
     long version = memberlist.membershipVersion();
@@ -146,8 +155,9 @@ final class RecentlyGone {
   }
 
   /**
-   * Tells silence from a crash, which the protocol's messages do not. A member is declared dead at
-   * once on evidence of a crash, and otherwise after a suspicion of at least one probe interval.
+   * Returns whether a dead member was first suspected for at least half a probe interval. That
+   * distinguishes silence from a crash, which the protocol's messages do not: evidence of a crash
+   * makes a member dead at once, while a suspicion lasts at least one interval.
    */
   private boolean wasSuspectedForLong(Node node) {
     var suspect = suspects.get(node.name());

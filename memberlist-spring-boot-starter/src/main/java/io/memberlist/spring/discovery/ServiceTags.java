@@ -9,7 +9,7 @@ public final class ServiceTags {
   /** Port of the web server; absent without one. */
   public static final String PORT = "boot.port";
 
-  /** {@code 1} for https, else absent. */
+  /** {@code 1} if the web server uses HTTPS; otherwise absent. */
   public static final String SECURE = "boot.secure";
 
   /** Port of the management server, if it differs from the web server's. */
@@ -18,7 +18,10 @@ public final class ServiceTags {
   /** Path of the actuator; absent for {@code /actuator}. */
   public static final String MANAGEMENT_PATH = "boot.mgmt.path";
 
-  /** {@code http} or {@code https} for the management server, if the web server has the other. */
+  /**
+   * Scheme of the management server, {@code http} or {@code https}, if it differs from the web
+   * server's.
+   */
   public static final String MANAGEMENT_SCHEME = "boot.mgmt.scheme";
 
   /** The {@code host:port} under which another registry, such as Eureka, lists the instance. */

@@ -13,13 +13,16 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The instances that a monitor such as Spring Boot Admin must see. It reports a fault only for an
- * instance that is still listed, so this list also has those that callers avoid: suspected, not
- * ready, or recently failed.
+ * The instances that a monitor such as Spring Boot Admin must see. Such a monitor reports a fault
+ * only for an instance that is still listed, so this list also has those that callers avoid:
+ * suspected, not ready, or recently failed.
  */
 final class Watched {
 
-  /** An instance that is not ready this soon after its start is no reason for an alarm. */
+  /**
+   * How long after its start an instance may stay unlisted while it is not ready, so that a normal
+   * startup raises no alarm.
+   */
   private static final Duration START = Duration.ofMinutes(1);
 
   private final Memberlist memberlist;
