@@ -10,8 +10,9 @@ import org.springframework.boot.diagnostics.analyzer.AbstractInjectionFailureAna
 import org.springframework.core.annotation.Order;
 
 /**
- * Names the starter's bean to an application that injects the library's {@link Coordinator}. It
- * comes before Spring Boot's analysis, which would advise the user to define a second coordinator.
+ * Tells a user who injects the library's {@link Coordinator} to inject {@link
+ * MemberlistCoordinator} instead. It runs before Spring Boot's analysis, which would advise the
+ * user to define a second coordinator.
  */
 @Order(1)
 final class CoordinatorFailureAnalyzer

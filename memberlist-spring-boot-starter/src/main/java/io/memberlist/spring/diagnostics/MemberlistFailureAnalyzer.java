@@ -110,7 +110,7 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
         .formatted(violation.field(), violation.value(), violation.reason(), origin);
   }
 
-  /** Never includes the key itself. */
+  /** Explains an invalid encryption key without showing the key. */
   private FailureAnalysis key(InvalidMemberlistKeyException cause) {
     return new FailureAnalysis(
         cause.getMessage() + origins.lines(cause.getProperty()),

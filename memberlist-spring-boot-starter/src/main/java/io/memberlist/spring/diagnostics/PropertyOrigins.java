@@ -20,8 +20,8 @@ final class PropertyOrigins {
   }
 
   /**
-   * Returns the origin of a property. A list falls back to its first entry, and an entry to its
-   * list.
+   * Returns the origin of a property. If none is found, tries the first entry of a list property,
+   * or the whole list for an indexed entry.
    */
   Optional<Origin> of(String property) {
     return find(property)

@@ -7,7 +7,10 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.annotation.Order;
 
-/** Explains a malformed list of keys. It comes before Boot's analyzer, which would print them. */
+/**
+ * Explains a malformed list of encryption keys. It runs before Spring Boot's analyzer, which would
+ * print the keys.
+ */
 @Order(0)
 final class UnboundKeysFailureAnalyzer
     extends AbstractFailureAnalyzer<UnboundConfigurationPropertiesException> {

@@ -44,7 +44,7 @@ public enum MemberlistObservation implements ObservationDocumentation {
     return highCardinality.clone();
   }
 
-  /** Returns the outcome, which every observation has. */
+  /** Returns the {@code outcome} key value, which all these observations share. */
   static KeyValues outcome(Observation.Context context) {
     return KeyValues.of(
         LowCardinality.OUTCOME.withValue(context.getError() == null ? "success" : "failure"));
@@ -52,7 +52,7 @@ public enum MemberlistObservation implements ObservationDocumentation {
 
   /** Low-cardinality keys, added to both meters and traces. */
   public enum LowCardinality implements KeyName {
-    /** {@code success} or {@code failure}. */
+    /** The result of the operation: {@code success} or {@code failure}. */
     OUTCOME {
       @Override
       public String asString() {
@@ -63,7 +63,7 @@ public enum MemberlistObservation implements ObservationDocumentation {
 
   /** High-cardinality keys, added to traces only. */
   public enum HighCardinality implements KeyName {
-    /** Number of the attempt to join since the node started. */
+    /** The number of the join attempt, counted since the node started. */
     ATTEMPT {
       @Override
       public String asString() {

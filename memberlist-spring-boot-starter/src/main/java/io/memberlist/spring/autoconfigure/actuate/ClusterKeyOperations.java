@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 /** The endpoint's operations on the keyrings of all members. */
 final class ClusterKeyOperations {
 
-  /** Each round has a limit of its own, so this one ends only a call whose node has failed. */
+  /**
+   * How long to wait for a key change. Each of its steps has its own timeout, so this one expires
+   * only if the local node fails.
+   */
   private static final int WAIT_SECONDS = 60;
 
   private static final String OUTDATED =
@@ -61,7 +64,10 @@ final class ClusterKeyOperations {
     }
   }
 
-  /** Returns whether a member that this node does not know would hold up a change of keys. */
+  /**
+   * Returns whether the member is unknown here, but other members remember it as failed, which
+   * would block a key change.
+   */
   boolean isMissedOnlyByOthers(String member) {
     return rotation != null
         && memberlist.node(member).isEmpty()

@@ -17,7 +17,9 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.core.env.Environment;
 
-/** Reports the effective configuration and the source of each value, without the keys. */
+/**
+ * Reports the effective configuration and the source of each value, without the encryption keys.
+ */
 final class ConfigReport {
 
   private final Memberlist memberlist;

@@ -18,18 +18,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Description of a past event.
  *
- * @param sequence its number
+ * @param sequence its sequence number
  * @param at when it happened
  * @param type name of its class
  * @param node the node it concerns
- * @param address of that node
+ * @param address the address of that node
  * @param reason {@code LEFT} or {@code FAILED} for a departure, or the fatal error that stopped the
  *     local node
  * @param accusers the nodes that could not reach a suspected or recovered node
  * @param attempt number of an attempt to join
  * @param contacted addresses that answered an attempt to join
  * @param rejoin whether it was a rejoin rather than the initial join
- * @param failures reason by seed
+ * @param failures the failure reason for each seed
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EventDescriptor(

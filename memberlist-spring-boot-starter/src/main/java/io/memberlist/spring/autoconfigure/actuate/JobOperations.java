@@ -11,7 +11,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 
-/** Starts a job on demand. A request does not wait for a long one. */
+/**
+ * The endpoint's operation that runs a job on demand. If the job outlasts the timeout, the response
+ * reports it as pending.
+ */
 final class JobOperations {
 
   static final Duration DEFAULT_WAIT = Duration.ofSeconds(10);
@@ -25,7 +28,7 @@ final class JobOperations {
     this.coordinator = coordinator;
   }
 
-  /** Returns whether a result of {@link #run} is that of a job that has not ended yet. */
+  /** Returns whether a result of {@link #run} says that the job has not ended yet. */
   static boolean isPending(@Nullable Object result) {
     return result instanceof Map<?, ?> fields && PENDING.equals(fields.get(OUTCOME));
   }
@@ -53,7 +56,7 @@ final class JobOperations {
         result.put("exceptionType", run.exceptionType());
       }
     } catch (TimeoutException e) {
-      return result; // The run goes on, and the view of all instances shows its end.
+      return result; // The job keeps running; the "instances" section will show its result.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException e) {

@@ -20,7 +20,7 @@ final class KeyOperations {
 
   private final Consumer<Keyring> onChange;
 
-  /** Calls {@code onChange} after every change to the keyring. */
+  /** Creates the operations, which call {@code onChange} after every change to the keyring. */
   KeyOperations(Memberlist memberlist, Consumer<Keyring> onChange) {
     this.memberlist = memberlist;
     this.onChange = onChange;
@@ -35,7 +35,7 @@ final class KeyOperations {
     return new Keys(!described.isEmpty(), described);
   }
 
-  /** Adds a key in base64. */
+  /** Adds a base64-encoded key to the keyring. */
   Keys add(@Nullable String text, boolean primary) {
     var key = decode(text);
     var ring =
@@ -86,7 +86,10 @@ final class KeyOperations {
         .orElseThrow(KeyOperations::unknownKey);
   }
 
-  /** Does not echo the fingerprint, in case the caller passed the key by mistake. */
+  /**
+   * Returns the error for an unknown fingerprint. It omits the fingerprint, in case the caller
+   * passed the key by mistake.
+   */
   private static EndpointException unknownKey() {
     return EndpointException.notFound("There is no key with this fingerprint.");
   }

@@ -15,13 +15,17 @@ import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.util.ObjectUtils;
 
 /**
- * Masks the properties for keys, and every other value that contains a key, such as the variable
- * behind a placeholder or the command line. Keys are looked up each time, because they can change.
+ * Masks the properties that hold encryption keys, and every other value that contains a key, such
+ * as the variable behind a placeholder or the command line. Keys are looked up each time, because
+ * they can change.
  */
 record KeySanitizer(ConfigurableEnvironment environment, ObjectProvider<Memberlist> nodes)
     implements SanitizingFunction {
 
-  /** The shortest key without its padding. It saves the look-up for most values. */
+  /**
+   * Matches 22 base64 characters, the length of the shortest key without padding. Most values do
+   * not match, which avoids looking up the keys.
+   */
   private static final Pattern BASE64 = Pattern.compile("[\\w+/-]{22}");
 
   @Override
@@ -35,7 +39,10 @@ record KeySanitizer(ConfigurableEnvironment environment, ObjectProvider<Memberli
     return secret ? data.withSanitizedValue() : data;
   }
 
-  /** Includes keys that are overridden or misspelt, since some other instance may use them. */
+  /**
+   * Returns all keys in the environment and the keyrings. That includes overridden or misspelt
+   * properties, since some other instance may use them.
+   */
   private List<String> keys() {
     var keys = new ArrayList<String>();
     for (var source : environment.getPropertySources()) {

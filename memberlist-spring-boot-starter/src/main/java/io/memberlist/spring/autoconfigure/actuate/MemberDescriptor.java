@@ -24,7 +24,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param address {@code host:port}
  * @param state {@code ALIVE}, {@code SUSPECT}, {@code DEAD} or {@code LEFT}
  * @param local whether it is the local node
- * @param incarnation 0..4294967295
+ * @param incarnation the node's incarnation number, from 0 to 4294967295
  * @param since instant of the last change of state
  * @param rtt round-trip time of the last direct ping answered
  * @param tags the tags, if the metadata is a tag map
@@ -54,23 +54,23 @@ public record MemberDescriptor(
     implements OperationResponseBody {
 
   /**
-   * Metadata.
+   * A node's raw metadata.
    *
-   * @param bytes length
-   * @param base64 content
+   * @param bytes the length in bytes
+   * @param base64 the content in base64
    * @param text the content as a string, if it is printable and not a tag map
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Meta(int bytes, String base64, @Nullable String text) {}
 
-  /** Lowest and highest version understood, and the one spoken. */
+  /** The lowest and highest protocol version that a node supports, and the one it uses. */
   public record Versions(int min, int max, int current) {}
 
   /**
    * Where the local node listens.
    *
    * @param address IP address
-   * @param port for packets and streams
+   * @param port the port for both packets and streams
    * @param advertiseReason why the advertised address was chosen
    */
   public record Bind(String address, int port, String advertiseReason) {}
@@ -80,7 +80,7 @@ public record MemberDescriptor(
    *
    * @param lastAck when it last answered a direct ping
    * @param failures the number of consecutive unanswered probes
-   * @param streamOnly whether only streams get through
+   * @param streamOnly whether it answered the last probe only over a stream (TCP)
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Probe(@Nullable String lastAck, int failures, boolean streamOnly) {}

@@ -73,7 +73,7 @@ public record MemberlistDescriptor(
   }
 
   /**
-   * A problem.
+   * A problem that the node or one of the starter's features has detected.
    *
    * @param code the machine-readable kind of problem
    * @param text a description and remedy
@@ -82,14 +82,14 @@ public record MemberlistDescriptor(
   public record Trouble(String code, String text, String since) {}
 
   /**
-   * The cluster.
+   * A summary of the cluster.
    *
-   * @param label null for none
-   * @param encryption whether it is on
+   * @param label the cluster's label; null if there is none
+   * @param encryption the encryption status
    * @param protocolVersion the protocol version in use
    * @param healthScore local health, 0 is healthy; null if not running
    * @param size alive and suspect members; null if not running
-   * @param states number of records by state; null if not running
+   * @param states the number of known nodes in each state; null if not running
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Cluster(
@@ -108,13 +108,13 @@ public record MemberlistDescriptor(
    */
   public record Encryption(boolean enabled, int keys) {}
 
-  /** Number of records by state. */
+  /** The number of known nodes in each state. */
   public record States(int alive, int suspect, int dead, int left) {}
 
   /**
    * The join status.
    *
-   * @param seeds as configured
+   * @param seeds the configured seeds
    * @param joined whether an attempt succeeded or another member is alive
    * @param attempts the number of attempts since startup
    * @param lastSuccess when an attempt last succeeded
@@ -131,10 +131,10 @@ public record MemberlistDescriptor(
       @Nullable String nextAttempt) {}
 
   /**
-   * A failed attempt.
+   * A failed join attempt.
    *
    * @param at when it failed
-   * @param failures reason by seed
+   * @param failures the failure reason for each seed
    */
   public record Failure(String at, Map<String, String> failures) {}
 
@@ -142,9 +142,9 @@ public record MemberlistDescriptor(
    * The number of entries in each queue.
    *
    * @param broadcasts gossip messages to propagate
-   * @param handoff for the protocol thread
+   * @param handoff entries waiting for the protocol thread
    * @param messages user messages
-   * @param callbacks for delegates
+   * @param callbacks events waiting for delegates
    * @param events application events
    */
   public record Queues(int broadcasts, int handoff, int messages, int callbacks, int events) {}

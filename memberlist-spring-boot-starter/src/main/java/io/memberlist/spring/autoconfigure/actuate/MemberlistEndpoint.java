@@ -25,7 +25,7 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
  * JMX.
  *
  * <p>Read operations use a snapshot and never block, except those that ask other instances, which
- * take at most two seconds.
+ * normally take at most two seconds.
  */
 @Endpoint(id = "memberlist", defaultAccess = Access.READ_ONLY)
 public class MemberlistEndpoint {
@@ -98,7 +98,7 @@ public class MemberlistEndpoint {
         .orElseThrow(() -> EndpointException.notFound("There is no member '" + wanted + "'."));
   }
 
-  /** Returns the owner of a key and of its shards. */
+  /** Returns the instance that owns a key, and the owner of each shard that the key falls in. */
   public Map<String, Object> owner(String... key) {
     return overview.owner(join(key));
   }
@@ -132,7 +132,7 @@ public class MemberlistEndpoint {
     };
   }
 
-  /** Runs a job now, and waits for its end for the given time, or for 10 s if that is null. */
+  /** Runs a job now and waits for it to end, up to the timeout (10 s if null). */
   Object runJob(String[] name, @Nullable Duration timeout) {
     return jobs.run(join(name), timeout);
   }
@@ -154,7 +154,7 @@ public class MemberlistEndpoint {
    * Removes an entry from {@code tags} or {@code members} by name, or from {@code keys} or {@code
    * cluster-keys} by fingerprint.
    *
-   * @return null, except for cluster-keys
+   * @return the result of the change for {@code cluster-keys}; otherwise null
    */
   public @Nullable Object remove(String section, String... name) {
     switch (section) {

@@ -84,7 +84,7 @@ public final class MemberlistEndpointAutoConfiguration {
   @ConditionalOnBean(MemberlistAutoConfiguration.class)
   static class Exposed {
 
-    /** The history is never lazy, so that it sees the node's first event. */
+    /** Creates the event history eagerly, so that it sees the node's first event. */
     @Bean
     @Lazy(false)
     static EventHistory memberlistEventHistory() {

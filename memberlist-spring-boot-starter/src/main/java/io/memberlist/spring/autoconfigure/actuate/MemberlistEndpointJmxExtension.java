@@ -10,7 +10,7 @@ import org.springframework.lang.Nullable;
  * JMX extension of {@link MemberlistEndpoint}. Operations are selected by name and take arguments
  * that can be typed into a console.
  */
-@SuppressWarnings("deprecation") // Spring Boot 3.5 takes only Spring's own @Nullable as optional
+@SuppressWarnings("deprecation") // Spring Boot 3.5 needs Spring's @Nullable on optional arguments
 @EndpointJmxExtension(endpoint = MemberlistEndpoint.class)
 public class MemberlistEndpointJmxExtension {
 
@@ -28,7 +28,10 @@ public class MemberlistEndpointJmxExtension {
     return delegate.section(section, state);
   }
 
-  /** Delegates to {@link MemberlistEndpoint#entry}, or for {@code owners} to its {@code owner}. */
+  /**
+   * Delegates to {@link MemberlistEndpoint#entry}, or to {@link MemberlistEndpoint#owner} for the
+   * section {@code owners}.
+   */
   @ReadOperation
   public Object entry(String section, String name) {
     return section.equals("owners") ? delegate.owner(name) : delegate.entry(section, name);

@@ -23,10 +23,11 @@ import org.springframework.lang.Nullable;
 /**
  * Web extension of {@link MemberlistEndpoint} that maps paths and HTTP status codes.
  *
- * <p>Each operation takes the whole path as one selector. With a second one in front of it, Spring
- * Boot puts both into the array on WebFlux, and since 4.2 on Web MVC, too.
+ * <p>Each operation takes the whole path as one selector. If another selector preceded it, Spring
+ * Boot would add that segment to the array too: on WebFlux, and since Spring Boot 4.2 also on Web
+ * MVC.
  */
-@SuppressWarnings("deprecation") // Spring Boot 3.5 takes only Spring's own @Nullable as optional
+@SuppressWarnings("deprecation") // Spring Boot 3.5 needs Spring's @Nullable on optional arguments
 @EndpointWebExtension(endpoint = MemberlistEndpoint.class)
 public class MemberlistEndpointWebExtension {
 
@@ -65,7 +66,7 @@ public class MemberlistEndpointWebExtension {
     };
   }
 
-  /** Takes every POST, and checks the access and the timeout before {@link #write}. */
+  /** Handles every POST: checks write access, parses the timeout and calls {@link #write}. */
   @WriteOperation
   public WebEndpointResponse<Object> post(
       @Selector(match = Match.ALL_REMAINING) String[] path,
@@ -153,7 +154,7 @@ public class MemberlistEndpointWebExtension {
     return respond(() -> delegate.change(section, name, value));
   }
 
-  /** Status codes: 200 once the run has ended, 202 before that, 404, 409, 502, 503. */
+  /** Runs a job. Status codes: 200 once the run has ended, 202 before that, 404, 409, 502, 503. */
   private WebEndpointResponse<Object> runJob(String[] name, @Nullable Duration timeout) {
     var response = respond(() -> delegate.runJob(name, timeout));
     return JobOperations.isPending(response.getBody())
@@ -186,7 +187,10 @@ public class MemberlistEndpointWebExtension {
         : new WebEndpointResponse<>(forActuatorMapper(body));
   }
 
-  /** Marks maps and lists as the records are marked, which keeps the application's mapper away. */
+  /**
+   * Wraps a map or list as an {@code OperationResponseBody}, so that Spring Boot writes it with the
+   * actuator's JSON mapper instead of the application's.
+   */
   private static Object forActuatorMapper(Object body) {
     if (body instanceof Map<?, ?> map) {
       return Objects.requireNonNull(OperationResponseBody.of(map));

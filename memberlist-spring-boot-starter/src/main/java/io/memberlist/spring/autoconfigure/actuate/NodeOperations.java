@@ -46,7 +46,8 @@ final class NodeOperations {
   private final @Nullable NodeTags tags;
 
   /**
-   * Starts and stops the node through the lifecycle beans, or directly if there are none.
+   * Creates the operations, which start and stop the node through the lifecycle beans, or directly
+   * if there are none.
    *
    * @param tags null if the starter did not configure the node
    */

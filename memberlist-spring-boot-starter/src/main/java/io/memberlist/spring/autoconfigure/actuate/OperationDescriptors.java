@@ -25,7 +25,7 @@ public final class OperationDescriptors {
    *
    * @param fingerprint first 8 bytes of SHA-256 in hexadecimal digits
    * @param bits 128, 192 or 256
-   * @param primary whether it encrypts
+   * @param primary whether it is the primary key, which encrypts outgoing messages
    */
   public record Key(String fingerprint, int bits, boolean primary) {}
 
@@ -36,7 +36,8 @@ public final class OperationDescriptors {
    * @param keys the fingerprints of the keys that any member holds
    * @param changed whether the keys of any member have changed
    * @param outdated the members that would restart with an old key
-   * @param warning what to do about them; null if there are none
+   * @param warning a note that members are outdated, or that no member held the key to remove;
+   *     otherwise null
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record KeyChange(
@@ -50,7 +51,7 @@ public final class OperationDescriptors {
   /**
    * The reason a change of keys on all members was refused.
    *
-   * @param members the obstacle and its remedy, by the name of the member
+   * @param members the problem and its remedy for each member that blocks the change, by name
    */
   public record Obstacles(String error, Map<String, String> members)
       implements OperationResponseBody {}
@@ -59,7 +60,7 @@ public final class OperationDescriptors {
   public record Configuration(Map<String, Object> config) implements OperationResponseBody {}
 
   /**
-   * A setting.
+   * A setting's effective value and where it came from.
    *
    * @param value number, boolean, string, list or map; null if there is none
    * @param source {@code preset}, {@code property} or {@code customizer}
@@ -67,23 +68,23 @@ public final class OperationDescriptors {
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Setting(@Nullable Object value, String source) {}
 
-  /** A setting that is not shown. */
+  /** A secret setting, of which only its presence is shown. */
   public record Secret(boolean set) {}
 
   /**
    * The result of a join.
    *
    * @param contacted the number of other nodes' addresses that responded
-   * @param failures reason by seed, if none answered
+   * @param failures the failure reason for each seed, if none answered
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Joined(int contacted, @Nullable Map<String, String> failures)
       implements OperationResponseBody {}
 
-  /** Whether the node has left. */
+  /** The result of a leave operation. */
   public record Left(boolean left) implements OperationResponseBody {}
 
-  /** State of the node. */
+  /** The node's status: {@code STOPPED}, {@code RUNNING} or {@code LEFT}. */
   public record Status(String status) implements OperationResponseBody {}
 
   /** The application tags of the local node. */

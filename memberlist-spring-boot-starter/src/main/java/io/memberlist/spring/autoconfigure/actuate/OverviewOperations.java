@@ -12,10 +12,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.springframework.beans.factory.ObjectProvider;
 
-/** The operations that ask all instances of the application. */
+/** The endpoint's operations that report on all instances of the application. */
 final class OverviewOperations {
 
-  /** The view ends by itself, unless the node fails meanwhile or its virtual time stands still. */
+  /**
+   * A fallback timeout. A query has a shorter one of its own, which never expires if the node fails
+   * or a test's virtual time is paused.
+   */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
 
   private final ObjectProvider<Overview> overview;

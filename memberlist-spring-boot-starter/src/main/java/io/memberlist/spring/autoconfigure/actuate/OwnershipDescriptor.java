@@ -14,17 +14,17 @@ import java.util.TreeMap;
  *
  * @param status {@code OWNING}, {@code TAKING_OVER}, {@code NO_MAJORITY} or {@code NOT_READY}
  * @param instances the names of the instances among which the keys are divided
- * @param shards the shards that this instance has asked for, by name
+ * @param shards the sets of shards that this instance uses, by name
  */
 public record OwnershipDescriptor(
     String status, List<String> instances, Map<String, ShardOwners> shards) {
 
   /**
-   * The shards of one name.
+   * A named set of shards and their owners.
    *
-   * @param count their number
-   * @param mine those that this instance owns now
-   * @param owners those that are assigned to each instance, by its name
+   * @param count the number of shards
+   * @param mine the shards that this instance owns now
+   * @param owners the shards assigned to each instance, by instance name
    */
   public record ShardOwners(int count, List<Integer> mine, Map<String, List<Integer>> owners) {}
 
@@ -44,7 +44,7 @@ public record OwnershipDescriptor(
         owners.computeIfAbsent(owner.get().name(), name -> new ArrayList<>()).add(shard);
       }
     }
-    // At startup, a call of mine() would be logged as if the application had made it.
+    // Calling mine() during startup would log a notice about an early call by the application.
     List<Integer> mine = status == Status.OWNING ? List.copyOf(shards.mine()) : List.of();
     return new ShardOwners(shards.count(), mine, owners);
   }

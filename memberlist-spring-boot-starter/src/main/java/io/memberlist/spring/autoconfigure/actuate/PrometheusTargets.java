@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the instances' actuators in the format of Prometheus' {@code http_sd_configs}. Instances
- * that are not ready or have just failed are included, because {@code up == 0} needs a target.
+ * that are not ready or have just failed are included, because Prometheus reports {@code up == 0}
+ * only for listed targets.
  */
 final class PrometheusTargets {
 
@@ -31,7 +32,10 @@ final class PrometheusTargets {
 
   private PrometheusTargets() {}
 
-  /** Prometheus keeps its targets after an error, but replaces them with any list that it gets. */
+  /**
+   * Throws if this instance may not know all members. After an error Prometheus keeps its targets,
+   * whereas an incomplete list would replace them.
+   */
   static void requireComplete(Memberlist memberlist, JoinBoard board, Seeds seeds) {
     boolean knowsAll =
         memberlist.numMembers() > 1 || board.status().joined() || board.isAlone() || !seeds.any();
@@ -54,7 +58,7 @@ final class PrometheusTargets {
     for (var node : nodes) {
       var target = target(node);
       if (target != null) {
-        // A member comes before a failed one whose address it has taken over.
+        // If a live member has taken over a failed member's address, the live one wins.
         groups.putIfAbsent(
             target, new TreeMap<>(Map.of("targets", List.of(target), "labels", labels(node))));
       }

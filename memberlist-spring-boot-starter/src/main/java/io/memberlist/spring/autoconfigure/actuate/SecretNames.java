@@ -2,7 +2,10 @@ package io.memberlist.spring.autoconfigure.actuate;
 
 import java.util.regex.Pattern;
 
-/** Recognizes the names of properties that hold keys, also in the form of environment variables. */
+/**
+ * Recognizes the names of properties that hold encryption keys, including their environment
+ * variables.
+ */
 final class SecretNames {
 
   private static final Pattern SECRET =

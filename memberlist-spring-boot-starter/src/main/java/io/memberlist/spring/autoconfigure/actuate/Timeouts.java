@@ -4,7 +4,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.convert.DurationStyle;
 
-/** Reads the parameter {@code timeout}, because Spring Boot's conversion fails without a reason. */
+/**
+ * Parses the {@code timeout} parameter. Spring Boot's own conversion does not say why a value is
+ * invalid.
+ */
 final class Timeouts {
 
   private Timeouts() {}
@@ -14,7 +17,7 @@ final class Timeouts {
       return null;
     }
     try {
-      // Operations wait in milliseconds, so an overflow must show before one has begun.
+      // Convert to milliseconds now, so that an overflow is reported before the operation starts.
       return Duration.ofMillis(DurationStyle.detectAndParse(text.strip()).toMillis());
     } catch (IllegalArgumentException | ArithmeticException e) {
       throw EndpointException.badRequest(

@@ -15,11 +15,11 @@
  * io.memberlist.spring.autoconfigure.actuate.OwnershipDescriptor}, {@link
  * io.memberlist.spring.autoconfigure.actuate.EventDescriptor} and {@link
  * io.memberlist.spring.autoconfigure.actuate.OperationDescriptors} describe the responses. Programs
- * read them, so fields may be added, but keep their names and order. Absent ones are left out. Each
- * body is an {@code OperationResponseBody}, which Spring Boot writes over HTTP with the actuator's
- * own mapper. Instants and durations are formatted here, because JMX uses the application's mapper.
- * Request bodies are flat objects, because Boot reads them as maps of strings. Every blocking
- * operation has a timeout.
+ * parse them, so existing fields keep their names and order, although new ones may be added. Absent
+ * values are omitted. Each body is an {@code OperationResponseBody}, which Spring Boot writes over
+ * HTTP with the actuator's own mapper. Instants and durations are formatted here, because JMX uses
+ * the application's mapper. Request bodies are flat objects, because Boot reads them as maps of
+ * strings. Every blocking operation has a timeout.
  */
 @NullMarked
 package io.memberlist.spring.autoconfigure.actuate;
