@@ -27,9 +27,9 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Stands between Spring's caching annotations and their caches, for two reasons. A cache cannot
- * tell the put of {@code @CachePut}, which outdates the value elsewhere, from the put after a miss,
- * which does not. And a resolver may return caches that belong to no manager bean.
+ * Intercepts the resolvers of Spring's caching annotations. Proxying the managers is not enough: a
+ * cache cannot distinguish a {@code @CachePut}, which makes other instances' values stale, from the
+ * put after a miss. Also, a resolver may return caches that belong to no manager bean.
  */
 public final class CacheAnnotations {
 
@@ -37,7 +37,6 @@ public final class CacheAnnotations {
 
   private final SharedCaches caches;
 
-  /** Creates an instance that changes nothing yet. */
   public CacheAnnotations(SharedCaches caches) {
     this.caches = caches;
   }
@@ -53,7 +52,9 @@ public final class CacheAnnotations {
     };
   }
 
-  /** Runs for every hit, so it uses no stream. A manager bean returns proxies already. */
+  /**
+   * Returns whether any of the caches still needs a proxy. Avoids streams, as it runs on every hit.
+   */
   private boolean lacksProxy(Collection<? extends Cache> resolved) {
     for (var cache : resolved) {
       if (caches.needsProxy(cache)) {
@@ -82,7 +83,10 @@ public final class CacheAnnotations {
         || (type.startsWith(JCACHE + "CacheResultOperation") && skipsGet(operation));
   }
 
-  /** With {@code skipGet = true}, JCache's {@code @CacheResult} replaces the value. */
+  /**
+   * Returns whether a JCache {@code @CacheResult} has {@code skipGet = true}, which makes it
+   * replace the value.
+   */
   private static boolean skipsGet(Object operation) {
     var method = ReflectionUtils.findMethod(operation.getClass(), "isAlwaysInvoked");
     if (method == null) {
@@ -102,7 +106,8 @@ public final class CacheAnnotations {
   }
 
   private void installInSpring(CacheAspectSupport aspect, BeanFactory beans) {
-    aspect.afterSingletonsInstantiated(); // The aspect finds its resolver here, unless it has one.
+    // This makes the aspect look up its resolver, unless it has one.
+    aspect.afterSingletonsInstantiated();
     var usual = intercept(Objects.requireNonNull(aspect.getCacheResolver()));
     var operations = new Operations(Objects.requireNonNull(aspect.getCacheOperationSource()));
     var named = new ConcurrentHashMap<String, CacheResolver>();
@@ -117,7 +122,7 @@ public final class CacheAnnotations {
         });
     aspect.setCacheOperationSource(operations);
     aspect.setBeanFactory(new NamedResolvers(beans));
-    // An annotated method that ran during the start has remembered the previous resolver.
+    // The aspect has cached the previous resolver for annotated methods that ran during startup.
     var forget =
         Objects.requireNonNull(
             ReflectionUtils.findMethod(CacheAspectSupport.class, "clearMetadataCache"));
@@ -131,7 +136,10 @@ public final class CacheAnnotations {
             BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, CacheManager.class, manager)));
   }
 
-  /** Uses names instead of types, because JCache is optional and its operations are not public. */
+  /**
+   * Intercepts the JCache aspect's resolvers by reflection, because JCache is optional and its
+   * operation classes are not public.
+   */
   private void installInJCache(AbstractCacheInvoker aspect) {
     var properties = PropertyAccessorFactory.forBeanPropertyAccess(aspect);
     var source = Objects.requireNonNull(properties.getPropertyValue("cacheOperationSource"));
@@ -162,7 +170,10 @@ public final class CacheAnnotations {
         });
   }
 
-  /** Intercepts a resolver when an annotation names it, so that its bean needs no proxy. */
+  /**
+   * A bean factory that intercepts the resolvers that annotations name, so their beans need no
+   * proxy.
+   */
   @SuppressWarnings("serial")
   private final class NamedResolvers extends DefaultListableBeanFactory {
 
@@ -178,8 +189,9 @@ public final class CacheAnnotations {
   }
 
   /**
-   * Hides the manager that a {@code @CachePut} or {@code @CacheEvict} names from the aspect, which
-   * would otherwise create a resolver for it that nothing can intercept.
+   * Removes the {@code cacheManager} attribute from {@code @CachePut} and {@code @CacheEvict}
+   * operations. Otherwise the aspect would create its own resolver for that manager, which cannot
+   * be intercepted.
    */
   private static final class Operations implements CacheOperationSource {
 
@@ -209,7 +221,7 @@ public final class CacheAnnotations {
               .toList();
     }
 
-    /** Runs for every hit, so it uses no stream. */
+    /** Uses a loop instead of a stream, because it runs on every cache hit. */
     private static boolean anyNamesManager(Collection<CacheOperation> operations) {
       for (var operation : operations) {
         if (namesManager(operation)) {
@@ -227,7 +239,8 @@ public final class CacheAnnotations {
 
     private CacheOperation hideManager(CacheOperation original) {
       var builder = builderOf(original);
-      // Operations are compared by their text, and a method may change two managers.
+      // Operations are compared by toString(), so the name must distinguish those that differ only
+      // in their manager.
       builder.setName(original.getName() + " in " + original.getCacheManager());
       builder.setCacheNames(original.getCacheNames().toArray(String[]::new));
       builder.setKey(original.getKey());

@@ -17,8 +17,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /**
- * Decides which beans are replaced by a proxy: every cache manager, and each shared cache that its
- * proxy can stand in for. Any other cache has a proxy only when it comes from a manager.
+ * Replaces every cache manager bean with a proxy, and each shared cache bean if that is safe. Other
+ * caches are proxied only when obtained from a manager.
  */
 public final class CacheBeans implements SmartInstantiationAwareBeanPostProcessor {
 
@@ -26,7 +26,7 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
 
   private final SharedCaches caches;
 
-  /** What a circular reference has been given, by the name of the unfinished bean. */
+  /** The early references handed out to resolve circular dependencies, by bean name. */
   private final Map<String, Object> early = new ConcurrentHashMap<>();
 
   private final Set<String> cachesWithoutProxy = ConcurrentHashMap.newKeySet();
@@ -34,19 +34,21 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
   private @Nullable FinalManagers finalManagers;
   private @Nullable ConfigurableApplicationContext context;
 
-  /** Creates an instance that changes nothing yet. */
   public CacheBeans(SharedCaches caches) {
     this.caches = caches;
   }
 
-  /** Must be called before the managers and their users are created. */
+  /** Registers this post-processor. Call it before the managers and their users are created. */
   public void install(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
     finalManagers = FinalManagers.makeInjectable(beans);
     beans.addBeanPostProcessor(this);
   }
 
-  /** Sets where the listeners of a manager that cannot be extended are registered. */
+  /**
+   * Sets the context in which to register the listener methods of managers that cannot be
+   * subclassed.
+   */
   public void setContext(ConfigurableApplicationContext context) {
     this.context = context;
   }
@@ -58,7 +60,7 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
         : bean;
   }
 
-  /** Takes a finished bean, and returns what replaces it. */
+  /** Returns the object to use in place of a fully initialised bean. */
   public Object initialized(Object bean, String name) {
     var given = early.remove(name);
     if (given == null) {
@@ -69,7 +71,7 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
     } else if (caches.intercept(bean) != bean) {
       warnOfMissingProxy(name, bean); // The cache got its name only after it was injected.
     }
-    return bean; // Spring puts the early reference in its place.
+    return bean; // Spring replaces the bean with the early reference.
   }
 
   private Object proxy(Object bean, String name) {
@@ -102,7 +104,10 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
     return proxy;
   }
 
-  /** A cache that is declared as a {@code Cache} is injected as one, whatever its class. */
+  /**
+   * Returns whether the proxy can safely replace a cache bean. A bean declared as {@code Cache} is
+   * injected by that type, so its proxy need not extend its class.
+   */
   private boolean standsIn(Object proxy, Class<?> type, String name) {
     if (type.isInstance(proxy)) {
       return !ProxyLimits.mayReadStaleFields(type);

@@ -10,12 +10,12 @@ import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.core.serializer.support.SerializationDelegate;
 
 /**
- * Creates a proxy of one of Spring's caches with that cache's constructor, which fills the final
- * fields that its final methods read. Uses names instead of types, because most are optional.
+ * Instantiates the proxy of a Spring cache through that cache's constructor, to set the final
+ * fields that its final methods read. Classes are given by name, because most are optional.
  */
 final class CacheConstructor {
 
-  /** The getters whose results a constructor takes, in its order. */
+  /** For each cache class, the getters that supply its constructor's arguments, in order. */
   private static final Map<String, List<String>> GETTERS =
       Map.of(
           "org.springframework.cache.support.AbstractValueAdaptingCache",
@@ -31,7 +31,10 @@ final class CacheConstructor {
           "org.springframework.data.redis.cache.RedisCache",
           List.of("getName", "getNativeCache", "getCacheConfiguration"));
 
-  /** Makes the proxy's {@code isStoreByValue} true. It is never called: the target serializes. */
+  /**
+   * A placeholder that makes the proxy's {@code isStoreByValue} return true. Only the target
+   * serialises.
+   */
   private static final SerializationDelegate BY_VALUE =
       new SerializationDelegate(ClassLoader.getPlatformClassLoader());
 
@@ -52,7 +55,7 @@ final class CacheConstructor {
     constructor = proxy.getConstructor(types.toArray(Class<?>[]::new));
   }
 
-  /** Returns null unless the class that a proxy extends is one whose constructor is known. */
+  /** Returns the constructor for a proxy that extends {@code base}, or null if none is known. */
   static @Nullable CacheConstructor of(Class<?> base, Class<?> proxy) {
     var names = GETTERS.get(base.getName());
     try {
@@ -62,7 +65,9 @@ final class CacheConstructor {
     }
   }
 
-  /** Returns null if the constructor rejects what the getters return, as it does for a mock. */
+  /**
+   * Creates a proxy, or returns null if the constructor rejects the target's values, as for a mock.
+   */
   @Nullable Object newProxy(Object target) {
     var arguments = new @Nullable Object[constructor.getParameterCount()];
     try {

@@ -14,7 +14,7 @@ import org.springframework.aop.scope.ScopedObject;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 
-/** The cache managers of an application, asked so that no cache is created. Thread-safe. */
+/** Queries the application's cache managers without making them create a cache. Thread-safe. */
 final class CacheManagers {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
@@ -22,7 +22,7 @@ final class CacheManagers {
   /** The load balancer's cache, which holds this instance's own view of other services. */
   static final String LOAD_BALANCER = "CachingServiceInstanceListSupplierCache";
 
-  /** Weak, because a scoped manager ends with its request or session. */
+  /** All managers, held weakly because a scoped manager ends with its request or session. */
   private final Set<CacheManager> all =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
@@ -30,13 +30,13 @@ final class CacheManagers {
   private final Set<Class<?>> logged = ConcurrentHashMap.newKeySet();
 
   void add(CacheManager manager) {
-    // A scoped proxy works only within its scope, and each manager behind it is added by itself.
+    // Skip scoped proxies, which work only within their scope. Their targets are added separately.
     if (!(manager instanceof ScopedObject)) {
       all.add(unwrap(manager));
     }
   }
 
-  /** Takes a manager whose caches all instances have in common, whatever their kind. */
+  /** Marks all caches of a manager as shared stores, whatever their class. */
   void addSharedStore(CacheManager manager) {
     ofSharedStores.add(unwrap(manager));
   }
@@ -56,7 +56,7 @@ final class CacheManagers {
       try {
         names.addAll(manager.getCacheNames());
       } catch (RuntimeException e) {
-        // The manager is reported when an eviction cannot reach it.
+        // Skip this manager. Its failure is logged when cachesNamed asks it for a cache.
       }
     }
     names.remove(LOAD_BALANCER);
@@ -85,12 +85,12 @@ final class CacheManagers {
     return listed;
   }
 
-  /** Returns whether all instances see the same entries in a cache without decorators. */
+  /** Returns whether all instances see the same entries in the given unwrapped cache. */
   boolean isSharedStore(Cache cache) {
     if (Stores.isShared(cache)) {
       return true;
     }
-    // A manager of a remote store may return a new object for each call.
+    // Compare classes too, because a remote store's manager may return a new object for each call.
     return !ofSharedStores.isEmpty()
         && cachesNamed(cache.getName(), ofSharedStores).stream()
             .anyMatch(
@@ -99,7 +99,9 @@ final class CacheManagers {
                         || (each.getClass() == cache.getClass() && !Stores.isLocal(each)));
   }
 
-  /** Returns whether a cache without decorators is known to be this instance's own. */
+  /**
+   * Returns whether the given unwrapped cache is known to keep its entries in this instance only.
+   */
   boolean isLocal(Cache cache) {
     return Stores.isLocal(cache) && !isSharedStore(cache);
   }

@@ -18,7 +18,10 @@ import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Reads and checks the names in one of the lists of {@code memberlist.cache-eviction}. */
+/**
+ * Parses and checks a configured list of cache names: {@code caches} or {@code exclude} of {@code
+ * memberlist.cache-eviction}.
+ */
 public final class CacheNames {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
@@ -69,8 +72,9 @@ public final class CacheNames {
   }
 
   /**
-   * Reports each name that no manager lists and no annotation uses, without creating a cache. An
-   * excluded cache is often created by code, so its name is only suspect if another is similar.
+   * Logs each configured name that matches no existing cache or annotation, without creating a
+   * cache. Excluded caches are often created later by code, so they cause a warning only if a known
+   * name is similar.
    */
   public static void check(SharedCaches caches, ConfigurableListableBeanFactory beans) {
     var known = new TreeSet<>(caches.existing());

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Counts the clears for missing evictions, and keeps the latest of each cache. Thread-safe. */
+/**
+ * Records the cache clears caused by possibly missed evictions: counts and the latest few.
+ * Thread-safe.
+ */
 public final class ClearHistory {
 
   private record Counted(String cache, Gap.Cause cause) {}
@@ -19,10 +22,9 @@ public final class ClearHistory {
   private final Map<Counted, Long> counts = new ConcurrentHashMap<>();
   private final Map<String, List<CacheStatus.Clear>> latest = new ConcurrentHashMap<>();
 
-  /** Creates an empty history. */
   public ClearHistory() {}
 
-  /** Notes a clear. */
+  /** Records that a cache was cleared. */
   public void add(String cache, Instant time, Gap.Cause cause, String reason) {
     var clear = new CacheStatus.Clear(time, cause.name().toLowerCase(Locale.ROOT), reason);
     latest.merge(
@@ -37,7 +39,7 @@ public final class ClearHistory {
     return counts.getOrDefault(new Counted(cache, cause), 0L);
   }
 
-  /** Returns a cache with its latest clears. */
+  /** Returns a cache's status, with its latest clears. */
   public CacheStatus statusOf(String cache) {
     return new CacheStatus(cache, latest.getOrDefault(cache, List.of()));
   }

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
 
-/** Tells the log and the listeners of caches that were cleared for missing evictions. */
+/** Logs and publishes an event when caches are cleared because they may have missed evictions. */
 public final class ClearNotices implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
@@ -24,10 +24,12 @@ public final class ClearNotices implements AutoCloseable {
   private final Object source;
   private final ApplicationEventPublisher publisher;
 
-  /** Carries no messages. It lends the listeners a worker, so that they may take their time. */
+  /** A channel used only for its worker, on which listeners may block. It carries no messages. */
   private final Channel channel;
 
-  /** A notice that is still waiting also stands for later clears. */
+  /**
+   * The notices not yet published. Repeated clears with the same cache and cause produce one event.
+   */
   private final Set<Notice> waiting = new LinkedHashSet<>();
 
   public ClearNotices(Memberlist node, Object source, ApplicationEventPublisher publisher) {
@@ -36,7 +38,7 @@ public final class ClearNotices implements AutoCloseable {
     this.channel = node.channel("memberlist.caches.listeners", ChannelHandler.NONE);
   }
 
-  /** Takes caches that have been cleared, and returns without waiting for the listeners. */
+  /** Reports that the caches were cleared, without waiting for the listeners. */
   public void cleared(List<String> caches, Gap.Cause cause, String reason) {
     log.warn(
         "Cleared {} {}, which may have missed evictions: {}",
@@ -64,7 +66,7 @@ public final class ClearNotices implements AutoCloseable {
     }
   }
 
-  /** Tells the listeners of no further clears. */
+  /** Stops publishing events. */
   @Override
   public void close() {
     channel.close();

@@ -32,10 +32,10 @@ final class DataRegion implements Region {
   private final SessionFactoryImplementor factory;
   private final SharedRegionFactory owner;
 
-  /** The access to each entity and collection, by its role. */
+  /** Hibernate's access strategy for each entity and collection, by role (its full name). */
   private final Map<String, CachedDomainDataAccess> accesses = new ConcurrentHashMap<>();
 
-  /** Hibernate's time stamp of the last received eviction, by the hash of its key. */
+  /** The Hibernate timestamp of the last received eviction, striped by key hash. */
   private final AtomicLongArray evictedAt = new AtomicLongArray(STRIPES);
 
   private final AtomicLong clearedAt = new AtomicLong();
@@ -47,7 +47,7 @@ final class DataRegion implements Region {
     this.owner = owner;
   }
 
-  /** Returns what Hibernate gets in place of the region. */
+  /** Returns the proxy that Hibernate uses in place of the region. */
   DomainDataRegion proxy() {
     return Proxies.ofInterfaces(DomainDataRegion.class, target, this::onRegion);
   }
@@ -93,7 +93,7 @@ final class DataRegion implements Region {
     }
   }
 
-  /** Keeps out what a transaction has read that began before an eviction arrived. */
+  /** Caches a loaded value, unless an eviction has arrived since the loading transaction began. */
   private @Nullable Object putFromLoad(Call call, CachedDomainDataAccess access) throws Throwable {
     var session = (SharedSessionContractImplementor) Objects.requireNonNull(call.arguments()[0]);
     var key = Objects.requireNonNull(call.arguments()[1]);
@@ -123,7 +123,10 @@ final class DataRegion implements Region {
         : null;
   }
 
-  /** Returns null if the others have to clear the region. Not every key names its tenant. */
+  /**
+   * Encodes a key, or returns null if other members must clear the region instead. Tries without
+   * the tenant first, because not every key contains one.
+   */
   private @Nullable KeyText textOrClear(
       @Nullable Object key, CachedDomainDataAccess access, String role, @Nullable String tenant) {
     var text = textOf(key, access, role, null);
@@ -136,7 +139,7 @@ final class DataRegion implements Region {
     return text;
   }
 
-  /** Returns null unless a receiver would arrive at an equal key. */
+  /** Encodes a key, or returns null if a receiver could not rebuild an equal key. */
   private @Nullable KeyText textOf(
       @Nullable Object key, CachedDomainDataAccess access, String role, @Nullable String tenant) {
     if (key == null || access instanceof NaturalIdDataAccess) {
@@ -158,7 +161,7 @@ final class DataRegion implements Region {
               : KeyText.of(TENANT_ENTRY, List.of(named, id, new KeyText("text", tenant)));
       return text.text().length() <= KeyCodec.LONGEST_TEXT ? text : null;
     } catch (RuntimeException e) {
-      return null; // The identifier has a type of the application's own.
+      return null; // The identifier has an application-defined type.
     }
   }
 

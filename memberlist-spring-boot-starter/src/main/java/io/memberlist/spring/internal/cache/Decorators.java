@@ -5,7 +5,7 @@ import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
-/** Looks through Spring's transaction-aware caches. Works without spring-context-support. */
+/** Unwraps Spring's transaction-aware cache decorators. Works without spring-context-support. */
 final class Decorators {
 
   private static final boolean PRESENT =
@@ -15,7 +15,7 @@ final class Decorators {
 
   private Decorators() {}
 
-  /** Returns the cache behind all decorators and proxies, which outlives them. */
+  /** Returns the underlying cache, without its short-lived decorators and proxies. */
   static Cache unwrap(Cache cache) {
     if (cache instanceof Intercepted proxy) {
       return unwrap((Cache) proxy.getWrappedObject());
@@ -24,7 +24,10 @@ final class Decorators {
     return target == cache ? cache : unwrap(target);
   }
 
-  /** A transaction-aware manager may return a new decorator of the same cache for each call. */
+  /**
+   * Returns whether both are the same cache or decorate the same cache. A transaction-aware manager
+   * may return a new decorator for each call.
+   */
   static boolean areAlike(Cache one, Cache other) {
     return one == other
         || (PRESENT
@@ -33,8 +36,8 @@ final class Decorators {
   }
 
   /**
-   * Removes the proxy behind a decorator, which would send a second eviction after the commit. The
-   * proxy in front is the one to keep: a decorator does nothing if a commit's outcome is unknown.
+   * Removes a proxy inside a decorator, which would send a second eviction after the commit. The
+   * outer proxy is kept because a decorator does nothing if a commit's outcome is unknown.
    */
   static Cache withoutInnerProxy(Cache cache) {
     return PRESENT && Transactional.target(cache) instanceof Intercepted
@@ -42,7 +45,10 @@ final class Decorators {
         : cache;
   }
 
-  /** Returns whether a decorator puts that call off until the thread's transaction commits. */
+  /**
+   * Returns whether the target is a decorator that defers this method until the transaction
+   * commits.
+   */
   static boolean defers(Object target, String method) {
     if (target instanceof Intercepted proxy) {
       return defers(proxy.getWrappedObject(), method);

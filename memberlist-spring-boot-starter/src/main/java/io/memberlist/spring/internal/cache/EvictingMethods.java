@@ -14,21 +14,24 @@ import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.util.ClassUtils;
 
 /**
- * Makes each call of a method with {@code @CacheEvict} or {@code @CachePut} an {@link
- * EvictingCall}. Spring's advice for caches is usually outside that for transactions, so such a
- * method commits before it evicts. Only beans that have a proxy for their caches are advised.
+ * Wraps each call of a {@code @CacheEvict} or {@code @CachePut} method in an {@link EvictingCall}.
+ * Spring's caching advice usually runs outside its transaction advice, so such a method commits
+ * before it evicts. Only beans already proxied for caching are advised.
  */
-@SuppressWarnings("serial") // Spring's advisors are Serializable in name only.
+@SuppressWarnings("serial") // Spring's advisors are Serializable, but this is never serialised.
 public final class EvictingMethods extends StaticMethodMatcherPointcutAdvisor {
 
   private final @Nullable CacheOperationSource source;
 
-  /** Takes the source of {@code @EnableCaching}, without which no method is advised. */
+  /**
+   * Creates the advisor from the operation source of {@code @EnableCaching}. If that is null, no
+   * method is advised.
+   */
   public EvictingMethods(@Nullable CacheOperationSource source) {
     super((MethodInterceptor) EvictingMethods::invoke);
     this.source = source;
     setClassFilter(type -> source != null && source.isCandidateClass(type));
-    setOrder(HIGHEST_PRECEDENCE + 2); // Spring's own first interceptor has the order before.
+    setOrder(HIGHEST_PRECEDENCE + 2); // Run after Spring's ExposeInvocationInterceptor.
   }
 
   @Override

@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * What a JVM does when the starter sets a final field by reflection.
+ * Describes how the JVM reacts when the starter sets a final field by reflection.
  *
- * @param allowsSilently whether it is known to allow that without a warning
- * @param canSet tries whether it allows that at all, which may already cause the warning
+ * @param allowsSilently whether the JVM is known to allow it without a warning
+ * @param canSet tests whether a field can be set at all, which may itself trigger the warning
  */
 record FinalFieldPolicy(boolean allowsSilently, Predicate<Field> canSet) {
 
@@ -28,7 +28,10 @@ record FinalFieldPolicy(boolean allowsSilently, Predicate<Field> canSet) {
           Runtime.version().feature() < FIRST_JAVA_THAT_WARNS || isAllowedBy(jvmOptions()),
           FinalFieldPolicy::hasSetter);
 
-  /** Reads the options as the JVM does, because it has no API that answers without a warning. */
+  /**
+   * Returns whether the JVM options allow setting final fields. No API reports this without a
+   * warning.
+   */
   static boolean isAllowedBy(List<String> options) {
     boolean enabled = false;
     boolean allowed = false;

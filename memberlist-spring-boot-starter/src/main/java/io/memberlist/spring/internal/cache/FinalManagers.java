@@ -32,12 +32,17 @@ import org.springframework.util.ClassUtils;
  */
 public final class FinalManagers implements SmartInstantiationAwareBeanPostProcessor {
 
-  /** Spring tells only a constructor or factory method which injection point it is resolving. */
+  /**
+   * Captures the current injection point, which Spring passes only to constructors and factory
+   * methods.
+   */
   public record CurrentInjection(InjectionPoint point) {}
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  /** Spring ignores a resolvable dependency of the wrong type, and looks at the beans instead. */
+  /**
+   * Makes Spring fall back to its normal bean lookup, as it ignores a dependency of the wrong type.
+   */
   private static final Object NO_CANDIDATE = new Object();
 
   private final ConfigurableListableBeanFactory beans;
@@ -48,7 +53,10 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
     this.beans = beans;
   }
 
-  /** Must be called before the managers and their users are created. */
+  /**
+   * Makes managers that cannot be subclassed injectable by class. Call it before they or their
+   * users are created.
+   */
   static FinalManagers makeInjectable(ConfigurableListableBeanFactory beans) {
     var managers = new FinalManagers(beans);
     for (var name : beans.getBeanNamesForType(CacheManager.class, false, false)) {
@@ -68,7 +76,8 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
   }
 
   /**
-   * Takes a new bean, since one that is declared as a {@code CacheManager} shows its class late.
+   * Handles a newly created manager whose proxy does not extend its class. A bean declared as
+   * {@code CacheManager} reveals its class only now.
    */
   void created(
       String name, Object bean, Object proxy, @Nullable ConfigurableApplicationContext context) {
@@ -79,7 +88,7 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
       if (declaring.stream().allMatch(each -> each.isInstance(proxy))) {
         return;
       }
-      // A method that Spring also finds on the proxy would run twice.
+      // Register the methods only if the proxy has none of them, or some would run twice.
       if (context != null
           && declaring.stream().noneMatch(each -> each.isInstance(proxy))
           && beans.getMergedBeanDefinition(name).isSingleton()) {
@@ -108,7 +117,10 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
         : null;
   }
 
-  /** Spring converts a bean that it has found by name, as for {@code @Resource}, with an editor. */
+  /**
+   * Registers editors that unwrap the proxy when Spring injects a manager by name, as for
+   * {@code @Resource}.
+   */
   private void addEditors(PropertyEditorRegistry registry) {
     for (var type : namesByClass.keySet()) {
       registry.registerCustomEditor(
@@ -141,10 +153,14 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
     if (bean instanceof Intercepted proxy) {
       return unwrap(proxy, type);
     }
-    return existed ? NO_CANDIDATE : bean; // Spring finds one without a proxy once it exists.
+    // If an unproxied bean already existed, Spring's normal lookup finds it.
+    return existed ? NO_CANDIDATE : bean;
   }
 
-  /** Narrows namesakes down as Spring would. A manager in front of another does not get itself. */
+  /**
+   * Chooses among managers of the same class as Spring would. A manager that wraps another is not
+   * injected into itself.
+   */
   private List<String> choose(List<String> names, Class<?> type) {
     var point =
         ((CurrentInjection) beans.autowire(CurrentInjection.class, AUTOWIRE_CONSTRUCTOR, false))
@@ -162,7 +178,10 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
         name -> name.equals(called) || Arrays.asList(beans.getAliases(name)).contains(called));
   }
 
-  /** A collection wants all of them, but Spring takes one, and without any it may be left empty. */
+  /**
+   * Returns the names, but throws if there are several. Only one manager could be supplied to a
+   * collection injection point, and supplying none could silently leave it empty.
+   */
   private static List<String> onlyOne(List<String> names, Class<?> type) {
     if (names.size() > 1) {
       throw new NoUniqueBeanDefinitionException(

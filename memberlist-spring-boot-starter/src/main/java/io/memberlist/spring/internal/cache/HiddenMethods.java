@@ -8,9 +8,9 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
 /**
- * Registers the jobs and listeners of a bean whose proxy lacks their methods. Spring's listeners
- * look their bean up by name, so they get this context, in which the name stands for the bean
- * itself. It is never refreshed, and passes everything else on to the application's context.
+ * Registers the scheduled and listener methods of a bean whose proxy lacks them. Spring's listeners
+ * look up their bean by name, so they get this context, which resolves the name to the unproxied
+ * bean. It is never refreshed, and delegates everything else to the application's context.
  */
 final class HiddenMethods extends GenericApplicationContext {
 

@@ -7,7 +7,10 @@ import javax.cache.CacheManager;
 import javax.cache.Caching;
 import org.jspecify.annotations.Nullable;
 
-/** Tells by its provider where a JCache keeps its entries. Loaded only if JCache is present. */
+/**
+ * Determines from its provider whether a JCache is local or a shared store. Loaded only if JCache
+ * is present.
+ */
 final class JCaches {
 
   private static final List<Class<?>> LOCAL =
@@ -24,7 +27,10 @@ final class JCaches {
     return store instanceof Cache<?, ?> cache && isLocal(cache.getCacheManager(), null);
   }
 
-  /** Takes Hibernate's settings, of which either or both may be missing. */
+  /**
+   * Returns whether Hibernate's JCache settings select a local provider. Either setting may be
+   * null.
+   */
   static boolean isLocal(@Nullable Object manager, @Nullable Object providerName) {
     if (manager != null) {
       return manager instanceof CacheManager given

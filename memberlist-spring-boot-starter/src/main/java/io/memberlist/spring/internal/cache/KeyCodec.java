@@ -24,19 +24,19 @@ import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Writes and reads the keys of one cache.
+ * Encodes and decodes the keys of one cache.
  *
- * <p>An enum or a record travels with a hash of its class name without the package, and one of the
- * full name, which counts only if two classes have the same name. The reader looks that up among
- * the classes that it has {@linkplain #learn learnt} from local keys, so a peer can neither load a
- * class nor create an object of a class that is not already a key here.
+ * <p>An enum or record is identified by a hash of its class name without the package. A hash of the
+ * full name breaks ties. The receiver looks the hash up among the classes {@linkplain #learn
+ * learnt} from local keys, so a peer can neither load a class nor instantiate one that local keys
+ * do not contain.
  *
  * <p>A native image throws an {@code Error} for a record that is not registered for reflection.
- * Such a key is treated like any other that cannot be taken apart.
+ * Such a key is treated like any other that cannot be encoded.
  */
 final class KeyCodec {
 
-  /** Says that no local key is known to contain the enum or record that a received key has. */
+  /** Thrown if a received key contains an enum or record that has not been seen in local keys. */
   static final class UnknownTypeException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -45,7 +45,10 @@ final class KeyCodec {
     }
   }
 
-  /** At three bytes a character, a key of this length still fits {@code writeUTF}. */
+  /**
+   * The maximum length of an encoded key. At three bytes per character, it still fits {@code
+   * writeUTF}.
+   */
   static final int LONGEST_TEXT = 16 * 1024;
 
   private static final int DEEPEST = 16;
@@ -61,7 +64,7 @@ final class KeyCodec {
           "float[]", float.class,
           "double[]", double.class);
 
-  /** {@code SimpleKey} has no accessor for its arguments. */
+  /** The field with a {@code SimpleKey}'s arguments, which has no accessor. */
   private static final Field ARGUMENTS = field(SimpleKey.class, "params");
 
   private static final ClassValue<List<Field>> COMPONENTS =
@@ -76,7 +79,7 @@ final class KeyCodec {
 
   private final KeyTypes types = new KeyTypes();
 
-  /** Returns null unless a reader would arrive at an equal key. */
+  /** Encodes a key, or returns null if it is too long or would not decode to an equal key. */
   @Nullable KeyText write(Object key) {
     try {
       learn(key);
@@ -155,7 +158,7 @@ final class KeyCodec {
     try {
       learn(key, 0);
     } catch (RuntimeException | Error e) {
-      // A key that cannot be taken apart cannot be written either, so its eviction is a clear.
+      // Such a key cannot be encoded either, so evicting it clears the cache on other members.
     }
   }
 

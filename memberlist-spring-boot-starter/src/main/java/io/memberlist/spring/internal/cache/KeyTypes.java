@@ -38,7 +38,10 @@ final class KeyTypes {
     return Integer.toHexString(type.getName().hashCode());
   }
 
-  /** Leaves out the package, so that a class can move between versions of an application. */
+  /**
+   * Hashes the class name without its package, so that a class can move between application
+   * versions.
+   */
   static String hash(Class<?> type) {
     var name = type.getName();
     return Integer.toHexString(name.substring(name.lastIndexOf('.') + 1).hashCode());

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Shows other members' evictions the caches only until Spring begins to destroy them. The node
- * outlives them, and a cache that is closed fails every call.
+ * Hides the caches from received evictions once Spring begins to destroy them. The node outlives
+ * the caches, and a closed cache fails every call.
  */
 public final class LiveCaches implements LocalCaches {
 

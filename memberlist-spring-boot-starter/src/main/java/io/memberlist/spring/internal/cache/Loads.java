@@ -14,10 +14,10 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 
 /**
- * Removes entries without waiting for the loads of {@code @Cacheable(sync = true)}. Such a load
- * locks a bucket of its cache: an eviction that waited for it would hold up all later ones, and
- * Caffeine's clear passes it over. So the loading thread removes a value that became outdated while
- * it was loaded. Thread-safe.
+ * Removes entries without waiting for {@code @Cacheable(sync = true)} loads, which lock a bucket of
+ * the cache. A blocked eviction would delay all later ones, and Caffeine's clear skips entries
+ * being loaded. Instead, the loading thread removes its value if it was evicted during the load.
+ * Thread-safe.
  */
 final class Loads {
 
@@ -45,9 +45,12 @@ final class Loads {
       };
     }
 
-    /** Is called once the cache has stored what was loaded. */
+    /**
+     * Evicts the value if it became stale while loading. Call it after the cache has stored the
+     * value.
+     */
     void end() {
-      // A hit starts no load, and should not pay for a look into the set.
+      // Check 'started' first, to spare cache hits the set lookup.
       if (started && running.remove(this) && outdated && Stores.isMapOrCaffeine(cache)) {
         cache.evict(key);
       }
@@ -57,12 +60,15 @@ final class Loads {
   private final Set<Load> running = ConcurrentHashMap.newKeySet();
   private final Consumer<Object> stored;
 
-  /** Tells {@code stored} of each key before the cache may store it. */
+  /** Passes each key to {@code stored} before the cache may store it. */
   Loads(Consumer<Object> stored) {
     this.stored = stored;
   }
 
-  /** Calls {@link Cache#get(Object, Callable)} of a target that ends in the given cache. */
+  /**
+   * Calls {@link Cache#get(Object, Callable)} on {@code target}, which is or wraps {@code cache},
+   * and tracks the load.
+   */
   @Nullable Object get(Cache target, Cache cache, Object key, Callable<?> loader) {
     var load = prepare(cache, key);
     try {
@@ -72,7 +78,7 @@ final class Loads {
     }
   }
 
-  /** Proceeds with a call of {@link Cache#get(Object, Callable)} that ends in the given cache. */
+  /** Proceeds with an intercepted {@link Cache#get(Object, Callable)}, and tracks the load. */
   @Nullable Object get(Call call, Cache cache, Object key, Callable<?> loader) throws Throwable {
     var load = prepare(cache, key);
     call.arguments()[1] = load.startedBy(loader);
@@ -91,10 +97,10 @@ final class Loads {
     return new Load(cache, key);
   }
 
-  /** Proceeds with a call of {@link Cache#retrieve(Object, Supplier)} that ends in the cache. */
+  /** Proceeds with an intercepted {@link Cache#retrieve(Object, Supplier)}, and tracks the load. */
   @Nullable Object retrieve(Call call, Cache cache, Object key, Supplier<?> loader)
       throws Throwable {
-    // Other kinds of cache may start a load at any time, so that nothing would end it.
+    // Other caches may call the loader after this method returns, so their loads are not tracked.
     if (!Stores.isMapOrCaffeine(cache)) {
       stored.accept(key);
       return call.proceed();
@@ -106,10 +112,11 @@ final class Loads {
               load.start();
               return loader.get();
             };
-    // Caffeine stores the future at once. A map cache stores its value, on another thread.
+    // Caffeine stores the future immediately, but a map cache stores the value later, on another
+    // thread.
     if (cache instanceof ConcurrentMapCache) {
       var loaded = (CompletableFuture<?>) Objects.requireNonNull(call.proceed());
-      // The caller gets a copy, since cancelling the stage itself would skip its action.
+      // Return a copy, because cancelling the whenComplete stage would skip load.end().
       return loaded.whenComplete((value, failure) -> load.end()).copy();
     }
     try {
@@ -124,7 +131,8 @@ final class Loads {
     if (!running.isEmpty()) {
       running.stream().filter(load -> load.key.equals(key)).forEach(load -> load.outdated = true);
     }
-    // A load that ends without seeing the mark has stored its value by now.
+    // A load that finished before it was marked outdated has already stored its value, so evict it
+    // here.
     if (entries == null || entries.containsKey(key)) {
       cache.evict(key);
     }

@@ -27,7 +27,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
-/** Writes and reads the keys that have no parts. The names of their kinds are wire format. */
+/**
+ * Encodes and decodes simple keys, such as strings, numbers and dates. The kind names are part of
+ * the wire format.
+ */
 @SuppressWarnings("JavaUtilDate")
 final class PlainKeys {
 
@@ -90,7 +93,7 @@ final class PlainKeys {
         name, type, text -> of.apply(Long.valueOf(text)), date -> Long.toString(date.getTime()));
   }
 
-  /** Returns null if the key is of no plain kind. */
+  /** Encodes a key, or returns null if its type is not in {@code KINDS}. */
   static @Nullable KeyText write(Object key) {
     for (var kind : KINDS) {
       if (kind.type.isInstance(key)) {
@@ -100,7 +103,10 @@ final class PlainKeys {
     return null;
   }
 
-  /** Throws a {@code RuntimeException} if the kind is unknown or the text does not fit it. */
+  /**
+   * Decodes a key. Throws a {@code RuntimeException} if the kind is unknown or the text is
+   * malformed.
+   */
   static Object read(KeyText key) {
     for (var kind : KINDS) {
       if (kind.name.equals(key.kind())) {
@@ -110,7 +116,7 @@ final class PlainKeys {
     throw new IllegalArgumentException("unknown kind of key");
   }
 
-  /** A runtime that was built with jlink may lack these types. */
+  /** The {@code java.sql} key types, kept separate because a jlink runtime may lack them. */
   private static final class Sql {
     static final List<Kind<?>> KINDS =
         List.of(

@@ -9,21 +9,24 @@ import org.springframework.objenesis.SpringObjenesis;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A generated subclass, and the way in which its instances get the fields of their targets. Fields
- * that are not final are always copied. For the final ones, there are three ways:
+ * A generated proxy subclass, and how its instances get their target's field values. Fields that
+ * are not final are always copied. For the final ones, there are three ways:
  *
  * <ol>
  *   <li>A constructor sets them, for Spring's own caches.
  *   <li>They stay empty if no code reads them on the proxy, as for Spring's own managers.
  *   <li>Reflection copies them. Java 26 and newer warn of that or forbid it, so there it is the
- *       last resort. Where the JVM allows it without a warning, all classes take this way.
+ *       last resort. Where the JVM allows it without a warning, all classes use reflection.
  * </ol>
  */
 record ProxyClass(Class<?> type, @Nullable CacheConstructor constructor, List<Field> copied) {
 
   private static final SpringObjenesis OBJENESIS = new SpringObjenesis();
 
-  /** Chooses among the three ways. Returns null if only the third fits, and the JVM forbids it. */
+  /**
+   * Chooses how to set the proxy's final fields. Returns null if that needs reflection and the JVM
+   * forbids it.
+   */
   static @Nullable ProxyClass of(Class<?> base, Class<?> generated, FinalFieldPolicy policy) {
     var fields = fields(base);
     if (!policy.allowsSilently()) {
@@ -51,7 +54,10 @@ record ProxyClass(Class<?> type, @Nullable CacheConstructor constructor, List<Fi
     return proxy;
   }
 
-  /** Does not use Spring's {@code setField}, because the JVM's warning names the calling class. */
+  /**
+   * Copies the target's fields to the proxy. Avoids Spring's {@code setField}, because the JVM's
+   * warning names the calling class.
+   */
   void copy(Object target, Object proxy) {
     try {
       for (var field : copied) {

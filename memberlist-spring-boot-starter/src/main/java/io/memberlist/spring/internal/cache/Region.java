@@ -3,24 +3,29 @@ package io.memberlist.spring.internal.cache;
 import io.memberlist.cluster.internal.eviction.KeyText;
 import java.util.Set;
 
-/** A cache that Hibernate changes past Spring, as the evictions of other members reach it. */
+/**
+ * A region of Hibernate's second-level cache, to which evictions from other members are applied.
+ */
 interface Region {
 
-  /** The kind of key of an entity or a collection, whose parts are its role and its identifier. */
+  /**
+   * The key kind for an entity or collection. The key's parts are Hibernate's role name and the
+   * identifier.
+   */
   String ENTRY = "entry";
 
   /**
-   * Like {@link #ENTRY}, with the tenant as a third part. It is a kind of its own so that earlier
-   * releases, which would overlook that part, clear the region.
+   * Like {@link #ENTRY}, with the tenant as a third part. A separate kind makes earlier releases
+   * clear the region instead of ignoring the tenant.
    */
   String TENANT_ENTRY = "tenant-entry";
 
-  /** The kind of key that names a table, and so outdates the cached queries that read it. */
+  /** The key kind for a table name, which invalidates the cached queries that read the table. */
   String TABLE = "table";
 
   Set<String> KINDS = Set.of(ENTRY, TENANT_ENTRY, TABLE);
 
-  /** Removes what a key of these kinds names, or throws a {@code RuntimeException}. */
+  /** Evicts a key of one of the {@link #KINDS}, or throws a {@code RuntimeException}. */
   void evict(KeyText key);
 
   void clear();

@@ -27,9 +27,9 @@ import org.springframework.util.ClassUtils;
 public final class SecondLevel {
 
   /**
-   * The second-level cache of a persistence unit, whose changes stay on this instance.
+   * A persistence unit's second-level cache whose evictions are not sent to other members.
    *
-   * @param local whether its store is known to be this instance's own
+   * @param local whether it is known to keep its entries in this instance only
    */
   record Unshared(String bean, Set<String> regions, boolean local) {}
 
@@ -51,7 +51,10 @@ public final class SecondLevel {
     }
   }
 
-  /** Leaves out excluded regions. It waits for a Hibernate that starts in the background. */
+  /**
+   * Returns the unshared second-level caches, without excluded regions. Blocks while Hibernate
+   * starts in the background.
+   */
   static List<Unshared> unshared(ConfigurableListableBeanFactory beans, CacheNames excluded) {
     if (!PRESENT) {
       return List.of();
@@ -78,18 +81,22 @@ public final class SecondLevel {
         var chosen = settings.get(REGION_FACTORY);
         var known = selector.getRegisteredStrategyImplementors(RegionFactory.class);
         if (chosen == null && known.size() == 1) {
-          chosen = known.iterator().next(); // So would Hibernate.
+          chosen = known.iterator().next(); // Hibernate also defaults to the only one.
         }
         if (chosen != null && isLocal(chosen, selector, settings)) {
           var original = selector.resolveStrategy(RegionFactory.class, chosen);
           own.put(REGION_FACTORY, new SharedRegionFactory(original, caches, atOnce));
         }
       } catch (StrategySelectionException e) {
-        // Hibernate reports the setting itself, or the start names the cache as not shared.
+        // Either Hibernate reports the bad setting, or the startup log lists the cache as not
+        // shared.
       }
     }
 
-    /** Goes by the names of the properties, because spring-orm is not compiled against. */
+    /**
+     * Returns the bean's Hibernate settings, or null if it has none. Uses reflection, because
+     * spring-orm is not a compile dependency.
+     */
     @SuppressWarnings("unchecked")
     private static @Nullable Map<Object, Object> settingsOf(FactoryBean<?> bean) {
       Class<?> product;
@@ -110,7 +117,10 @@ public final class SecondLevel {
       return null;
     }
 
-    /** Takes a region factory, its class or one of its names. */
+    /**
+     * Returns whether a region factory, given as an object, class or name, uses a local JCache
+     * provider.
+     */
     private static boolean isLocal(Object factory, StrategySelector selector, Map<?, ?> settings) {
       try {
         var type =

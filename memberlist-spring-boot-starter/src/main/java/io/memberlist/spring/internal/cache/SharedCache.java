@@ -17,7 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cache.Cache;
 
-/** Everything that this instance caches under one shared name, in whichever manager. */
+/**
+ * All of this instance's caches and Hibernate regions that have one shared name, across all
+ * managers.
+ */
 final class SharedCache {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
@@ -30,14 +33,17 @@ final class SharedCache {
   private final Loads loads = new Loads(keys::learn);
   private final AtomicLong keyClears = new AtomicLong();
 
-  /** The caches that were in use, since not every cache has a manager that lists it. */
+  /** The caches seen in use, tracked because not every cache is listed by a manager. */
   private final Set<Cache> seen =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   /** The classes of keys, caches and exceptions that have been logged. */
   private final Set<Class<?>> logged = ConcurrentHashMap.newKeySet();
 
-  /** Takes which of the caches of that name the evictions of other members reach. */
+  /**
+   * Creates the entry for a name. {@code isEvicted} selects the caches to which received evictions
+   * apply.
+   */
   SharedCache(String name, CacheManagers managers, Predicate<Cache> isEvicted) {
     this.isEvicted = isEvicted;
     this.name = name;
@@ -64,7 +70,10 @@ final class SharedCache {
     keys.learn(key);
   }
 
-  /** Returns what makes the others remove the key, or everything if it is null. */
+  /**
+   * Returns the eviction to send for a key. It clears the cache if the key is null or cannot be
+   * encoded.
+   */
   Eviction evictionOf(@Nullable Object key) {
     var text = key == null ? null : keys.write(key);
     if (key != null && text == null) {
@@ -100,7 +109,10 @@ final class SharedCache {
     }
   }
 
-  /** Removes keys that may have been stored behind Spring's back, or else everything. */
+  /**
+   * Scans the caches to learn key types stored without a proxy, then evicts the keys. Clears the
+   * caches if that fails.
+   */
   void search(List<KeyText> texts) {
     try {
       for (var cache : instances()) {

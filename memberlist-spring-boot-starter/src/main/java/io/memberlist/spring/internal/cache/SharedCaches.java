@@ -30,7 +30,7 @@ import org.springframework.cache.interceptor.AbstractCacheResolver;
 import org.springframework.cache.interceptor.CacheResolver;
 
 /**
- * Notices changes to the shared caches of an application, through proxies of its caches and their
+ * Detects changes to the shared caches of an application, through proxies of its caches and their
  * managers, and applies the evictions of other members. Thread-safe.
  */
 public final class SharedCaches implements LocalCaches {
@@ -58,11 +58,13 @@ public final class SharedCaches implements LocalCaches {
   private final Set<String> unsharedRegions = ConcurrentHashMap.newKeySet();
   private final Set<String> warnedOf = ConcurrentHashMap.newKeySet();
 
-  /** What the thread is changing, so that a cache in front of another sends a change once. */
-  @SuppressWarnings("ThreadLocalUsage") // Applications in one JVM have separate caches.
+  /**
+   * The thread's changes in progress, so that a cache wrapping another sends each change only once.
+   */
+  @SuppressWarnings("ThreadLocalUsage") // Not static: applications in one JVM have separate caches.
   private final ThreadLocal<List<Change>> changing = new ThreadLocal<>();
 
-  /** Set while the thread applies what it has received, which must not be sent back. */
+  /** Set while the thread applies a received eviction, so that it is not sent back. */
   private final ThreadLocal<Boolean> applying = new ThreadLocal<>();
 
   /** Shares caches without excluding any. */
@@ -71,10 +73,10 @@ public final class SharedCaches implements LocalCaches {
   }
 
   /**
-   * Shares caches, and passes their changes to {@code others}.
+   * Shares caches, and passes their evictions to {@code others}.
    *
-   * @param names the items of the application's list; without any, all local caches are shared
-   * @param exclude the items that name caches to leave alone, even if they are listed
+   * @param names the caches to share; if empty, all local caches
+   * @param exclude the caches never to share, even if they are in {@code names}
    */
   public SharedCaches(
       Set<String> names, Set<String> exclude, BiConsumer<Eviction, Applied> others) {
@@ -94,7 +96,7 @@ public final class SharedCaches implements LocalCaches {
     }
   }
 
-  /** Passes on the name of each cache that is shared, now and later. */
+  /** Calls the watcher with the name of each current and future shared cache. */
   public void watch(Consumer<String> watcher) {
     synchronized (watchers) {
       watchers.add(watcher);
@@ -102,7 +104,7 @@ public final class SharedCaches implements LocalCaches {
     }
   }
 
-  /** Returns whether the application has no list. */
+  /** Returns whether all local caches are shared, because no cache names are configured. */
   public boolean sharesAllLocal() {
     return listed.isEmpty();
   }
@@ -117,7 +119,7 @@ public final class SharedCaches implements LocalCaches {
         : listed.contains(name) || caches.containsKey(name);
   }
 
-  /** Returns whether the evictions of other members reach a cache, if its name is shared. */
+  /** Returns whether received evictions apply to this cache, provided that its name is shared. */
   private boolean isEvicted(Cache store) {
     return listed.isEmpty() ? managers.isLocal(store) : !managers.isSharedStore(store);
   }
@@ -130,7 +132,10 @@ public final class SharedCaches implements LocalCaches {
     return excluded;
   }
 
-  /** Returns the lists. An empty one of exclusions is left out, as earlier releases have none. */
+  /**
+   * Returns the settings to compare across instances. Omits empty exclusions, to match earlier
+   * releases.
+   */
   public Map<String, String> settings() {
     var shared = listed.isEmpty() ? "all local caches" : listed.text();
     return excluded.isEmpty()
@@ -181,12 +186,12 @@ public final class SharedCaches implements LocalCaches {
     return bean instanceof Cache cache ? proxies().apply(cache) : bean;
   }
 
-  /** Makes received evictions reach the caches of a manager. */
+  /** Registers a manager, so that received evictions apply to its caches. */
   public void add(CacheManager manager) {
     managers.add(manager);
   }
 
-  /** Keeps received evictions from the caches of a manager. */
+  /** Marks a manager's caches as shared stores, to which received evictions do not apply. */
   public void addSharedStore(CacheManager manager) {
     managers.addSharedStore(manager);
   }
@@ -196,12 +201,15 @@ public final class SharedCaches implements LocalCaches {
       try {
         add(managed.getCacheManager());
       } catch (IllegalStateException e) {
-        // A resolver without a manager has its caches noted when it returns them.
+        // The resolver has no manager. Its caches are registered when it returns them.
       }
     }
   }
 
-  /** Returns the names of all regions, those that managers list, and shared ones in use. */
+  /**
+   * Returns the names of all Hibernate regions, caches listed by managers, and shared caches in
+   * use.
+   */
   List<String> existing() {
     var names = new ArrayList<>(managers.names());
     names.addAll(unsharedRegions);
@@ -209,7 +217,9 @@ public final class SharedCaches implements LocalCaches {
     return names;
   }
 
-  /** Returns a function that gives a shared cache its proxy, and reuses the latest of each name. */
+  /**
+   * Returns a function that wraps shared caches in proxies, reusing the latest proxy for each name.
+   */
   UnaryOperator<Cache> proxies() {
     var latest = new ConcurrentHashMap<String, Proxied>();
     return cache -> {
@@ -228,8 +238,9 @@ public final class SharedCaches implements LocalCaches {
   }
 
   /**
-   * A shared store has a proxy too if its name is shared: an eviction that follows its change keeps
-   * the others from reloading the old value from it.
+   * Returns whether a cache still needs a proxy. That includes a shared store (such as Redis) with
+   * a shared name: sending an eviction after it changes keeps other members from reloading the old
+   * value from it.
    */
   boolean needsProxy(Cache cache) {
     if (cache instanceof Intercepted) {
@@ -274,13 +285,14 @@ public final class SharedCaches implements LocalCaches {
   private @Nullable Object onManager(
       Call call, UnaryOperator<Cache> proxies, Set<String> resetBefore) throws Throwable {
     if (call.name().equals("resetCaches")) {
-      // A cache that no manager has created yet may exist on other members.
+      // Also clear the caches that no local manager has created yet, as other members may have
+      // them.
       var own = ((CacheManager) call.target()).getCacheNames();
       var existing = existing();
       names().stream()
           .filter(name -> own.contains(name) || !existing.contains(name))
           .forEach(resetBefore::add);
-      // A manager no longer lists the caches that an earlier reset has removed.
+      // Include the names from earlier resets, which the manager may no longer list.
       return clearing(call, names().stream().filter(resetBefore::contains).toList());
     }
     if (call.name().equals("removeCache") && call.arguments().length == 1) {
@@ -301,10 +313,10 @@ public final class SharedCaches implements LocalCaches {
       case "evict", "evictIfPresent", "clear", "invalidate" -> {
         if (applying.get() != null
             && managers.isSharedStore(Decorators.unwrap((Cache) call.target()))) {
-          // A cache with two levels passes a received eviction on to its second.
+          // A two-level cache is forwarding a received eviction to its shared store. Skip it.
           return call.method().getReturnType() == boolean.class ? false : null;
         }
-        // A subclass may overload these names, with an effect that only a clear is sure to cover.
+        // The effect of a subclass's overload is unknown, so it is sent as a clear.
         var types = call.method().getParameterTypes();
         boolean one = types.length == 1 && types[0] == Object.class;
         return change(call, List.of(new Change(name, one ? key : null)));
@@ -331,7 +343,10 @@ public final class SharedCaches implements LocalCaches {
     return change(call, names.stream().map(name -> new Change(name, null)).toList());
   }
 
-  /** Tells the others even if the call fails, because the data behind the cache has changed. */
+  /**
+   * Runs the call and sends its evictions, even if it fails, because the underlying data has
+   * changed.
+   */
   private @Nullable Object change(Call call, List<Change> changes) throws Throwable {
     if (applying.get() != null) {
       return call.proceed();
@@ -354,12 +369,15 @@ public final class SharedCaches implements LocalCaches {
     }
   }
 
-  /** Counts a key of a shared region that cannot be sent. */
+  /** Counts a clear that replaced a region key that could not be sent. */
   void countKeyClear(String region) {
     cache(region).countKeyClear();
   }
 
-  /** Returns how often a key could not be sent or read here, so that a clear took its place. */
+  /**
+   * Returns how often a key could not be encoded or evicted here, so that the cache was cleared
+   * instead.
+   */
   public long keyClears(String cache) {
     return cache(cache).keyClears();
   }
@@ -369,7 +387,10 @@ public final class SharedCaches implements LocalCaches {
     return Collections.unmodifiableSet(new TreeSet<>(caches.keySet()));
   }
 
-  /** Begins with Hibernate's regions, from which Spring's caches are often filled. */
+  /**
+   * Returns the shared names, Hibernate's regions first, because Spring's caches are often filled
+   * from them.
+   */
   @Override
   public Set<String> names() {
     managers.names().forEach(this::isShared);
@@ -380,7 +401,10 @@ public final class SharedCaches implements LocalCaches {
     return ordered;
   }
 
-  /** Looks at the managers, because they create some caches without a proxy seeing it. */
+  /**
+   * Returns whether a name is shared. Also asks the managers, which create some caches unseen by
+   * any proxy.
+   */
   private boolean isShared(String name) {
     if (!caches.containsKey(name)
         && selects(name)

@@ -19,13 +19,13 @@ import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands between Hibernate and the factory of its second-level cache. Event listeners would do for
- * entities, but they miss bulk statements and the query cache.
+ * Wraps Hibernate's region factory to detect changes to the second-level cache. Event listeners
+ * would miss bulk statements and the query cache.
  *
  * <p>The regions of one persistence unit refer to each other, so all are shared if one is, except
  * those that the application excludes.
  */
-@SuppressWarnings("serial") // Hibernate's services are Serializable in name only.
+@SuppressWarnings("serial") // Hibernate's services are Serializable, but this is never serialised.
 final class SharedRegionFactory implements RegionFactory {
 
   private final RegionFactory target;
@@ -55,7 +55,7 @@ final class SharedRegionFactory implements RegionFactory {
     }
   }
 
-  /** Sends the change of a transaction that is complete. A null key stands for the whole region. */
+  /** Sends an eviction immediately, for a completed transaction. A null key clears the region. */
   void send(String region, @Nullable KeyText key) {
     if (shares(region)) {
       atOnce.accept(new Eviction(region, key));
@@ -104,7 +104,10 @@ final class SharedRegionFactory implements RegionFactory {
     return region;
   }
 
-  /** Others may not have created this region yet, so its clear outdates all their queries. */
+  /**
+   * Builds a query region whose clear invalidates all cached queries on other members, because they
+   * may not have created this region yet.
+   */
   @Override
   public QueryResultsRegion buildQueryResultsRegion(
       String name, SessionFactoryImplementor factory) {

@@ -11,7 +11,9 @@ import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.util.ClassUtils;
 
-/** Looks into the native store of a cache. Works without any of the libraries that it knows. */
+/**
+ * Classifies caches by their native store. All the cache libraries that it recognises are optional.
+ */
 final class Stores {
 
   private static final boolean CAFFEINE =
@@ -32,7 +34,7 @@ final class Stores {
           "org.springframework.cache.caffeine.CaffeineCacheManager",
           "org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager");
 
-  /** Spring's caches and native stores whose entries all instances see. */
+  /** The Spring cache classes and native store classes whose entries all instances share. */
   private static final List<Class<?>> SHARED =
       present(
           "org.springframework.data.redis.cache.RedisCache",
@@ -43,20 +45,22 @@ final class Stores {
 
   private Stores() {}
 
-  /** Returns those of the public types of optional libraries that the application has. */
+  /** Loads the named classes, skipping those that are not on the class path. */
   static List<Class<?>> present(String... names) {
     var types = new ArrayList<Class<?>>();
     for (var name : names) {
       try {
         types.add(ClassUtils.forName(name, Stores.class.getClassLoader()));
       } catch (ClassNotFoundException | LinkageError absent) {
-        // No cache can have that type.
+        // The library is absent, so no cache can have this type.
       }
     }
     return List.copyOf(types);
   }
 
-  /** Runs for every hit of a cache that is not shared, so it allocates nothing. */
+  /**
+   * Returns whether the object has one of the types. Allocates nothing, as it runs on cache hits.
+   */
   static boolean isAny(List<Class<?>> types, @Nullable Object object) {
     for (int i = 0; i < types.size(); i++) {
       if (types.get(i).isInstance(object)) {
@@ -66,7 +70,10 @@ final class Stores {
     return false;
   }
 
-  /** A cache of another class may keep entries elsewhere too, whatever its native store is. */
+  /**
+   * Returns whether a cache is known to be local. Unknown classes are not: even with a local native
+   * store, they may also keep entries elsewhere.
+   */
   static boolean isLocal(Cache cache) {
     return isAny(CAFFEINE_CACHES, cache)
         || (cache instanceof ConcurrentMapCache && !isShared(cache))
@@ -83,19 +90,25 @@ final class Stores {
     return isAny(LOCAL_MANAGERS, manager);
   }
 
-  /** Returns null unless the store is a map or Caffeine's. */
+  /** Returns the cache's entries, or null unless its native store is a map or a Caffeine cache. */
   static @Nullable Map<?, ?> entries(Cache cache) {
     var store = cache.getNativeCache();
     return store instanceof Map<?, ?> map ? map : CAFFEINE ? Caffeine.asMap(store) : null;
   }
 
-  /** A subclass does not count, since it may keep entries elsewhere too. */
+  /**
+   * Returns whether this is exactly Spring's map or Caffeine cache. A subclass may also keep
+   * entries elsewhere.
+   */
   static boolean isMapOrCaffeine(Cache cache) {
     return cache.getClass() == ConcurrentMapCache.class
         || cache.getClass().getName().equals("org.springframework.cache.caffeine.CaffeineCache");
   }
 
-  /** Returns whether {@link #entries} is all that a cache holds, and it loads nothing by itself. */
+  /**
+   * Returns whether {@link #entries} shows the cache's entire content and the cache never loads
+   * values itself.
+   */
   static boolean isPlain(Cache cache) {
     return isMapOrCaffeine(cache)
         && (cache instanceof ConcurrentMapCache || Caffeine.isPlain(cache));

@@ -8,15 +8,18 @@ import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The region in which Hibernate notes when each table has last changed, to tell whether a cached
- * query is outdated. Clocks differ, so a receiver notes its own time. Thread-safe.
+ * Wraps the region in which Hibernate records when each table last changed, to detect stale cached
+ * queries. A receiver records its own time, because clocks differ. Thread-safe.
  */
 final class TableChanges implements TimestampsRegion {
 
   private final TimestampsRegion target;
   private final SharedRegionFactory owner;
 
-  /** When every table may have changed. An emptied region would say that none has. */
+  /**
+   * The time of the last clear, when all tables count as changed. An empty region alone would mean
+   * that none has.
+   */
   private final AtomicLong allChangedAt = new AtomicLong();
 
   final Region received =
@@ -45,7 +48,10 @@ final class TableChanges implements TimestampsRegion {
     return all == 0 || (noted instanceof Long time && time > all) ? noted : (Object) all;
   }
 
-  /** Hibernate notes a time in the future while a transaction runs, and the present after it. */
+  /**
+   * Stores a table's timestamp, and sends an eviction unless it lies in the future. Hibernate
+   * stores a future time during a transaction, and the current time afterwards.
+   */
   @Override
   public void putIntoCache(Object table, Object time, SharedSessionContractImplementor session) {
     target.putIntoCache(table, time, session);

@@ -7,7 +7,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.support.NoOpCache;
 
-/** Warns once of each cache that is neither known to be local nor a shared store. Thread-safe. */
+/**
+ * Warns once about each cache that is not known to be either local or a shared store such as Redis.
+ * Thread-safe.
+ */
 final class UnknownKinds {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
@@ -15,14 +18,16 @@ final class UnknownKinds {
   private final CacheManagers managers;
   private final Set<String> examined = ConcurrentHashMap.newKeySet();
 
-  /** Until the start, it is not known which managers the application calls shared stores. */
+  /** False during startup, when the managers configured as shared stores are not yet known. */
   private volatile boolean started;
 
   UnknownKinds(CacheManagers managers) {
     this.managers = managers;
   }
 
-  /** Takes the caches that exist when all beans do. Later ones are examined at their first use. */
+  /**
+   * Warns of the unknown caches found at the end of startup. Later ones are checked on first use.
+   */
   void start(Set<String> unknown) {
     examined.addAll(unknown);
     started = true;
@@ -31,7 +36,7 @@ final class UnknownKinds {
     }
   }
 
-  /** Takes a cache that is in use and not shared. Runs for every hit of such a cache. */
+  /** Warns once if an unshared cache is of an unknown kind. Runs on every hit of such a cache. */
   void leftOut(String name, Cache cache) {
     if (started && !examined.contains(name) && examined.add(name)) {
       var store = Decorators.unwrap(cache);

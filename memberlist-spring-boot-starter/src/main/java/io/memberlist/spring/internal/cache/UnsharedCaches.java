@@ -15,7 +15,7 @@ import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
-/** Names the caches whose changes stay on this instance. It creates no bean and no cache. */
+/** Reports the caches whose evictions are not sent to other members. Creates no beans or caches. */
 public final class UnsharedCaches {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
@@ -23,8 +23,8 @@ public final class UnsharedCaches {
   private UnsharedCaches() {}
 
   /**
-   * Returns the local ones that the application has not excluded, Hibernate's included, whether or
-   * not cache eviction is on.
+   * Returns the local caches that are neither shared nor excluded, including Hibernate's. Works
+   * even if cache eviction is off.
    */
   public static List<String> in(ConfigurableListableBeanFactory beans) {
     var managers = new CacheManagers();
@@ -67,7 +67,7 @@ public final class UnsharedCaches {
         .toList();
   }
 
-  /** Names each second-level cache of Hibernate that is not shared. */
+  /** Logs each Hibernate second-level cache that is not shared. */
   public static void logSecondLevel(SharedCaches caches, ConfigurableListableBeanFactory beans) {
     for (var unit : SecondLevel.unshared(beans, caches.excluded())) {
       if (unit.local()) {
@@ -94,7 +94,7 @@ public final class UnsharedCaches {
     }
   }
 
-  /** Says what is shared, and what is left out unless the application's list says so itself. */
+  /** Logs which caches are shared and, if no cache names are configured, which are left out. */
   public static void logLeftOut(SharedCaches caches) {
     var managers = caches.managers();
     if (!caches.hasRegions()
