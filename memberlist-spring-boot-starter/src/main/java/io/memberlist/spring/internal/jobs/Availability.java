@@ -16,7 +16,7 @@ public final class Availability {
 
   /** Looks up the beans of a context. Without one, the instance is always ready. */
   public Availability(@Nullable ApplicationContext context) {
-    // Only SpringApplication reports readiness, so any other context is ready until it says no.
+    // Only SpringApplication reports readiness, so any other context starts out as ready.
     boolean reported =
         context != null
             && context.getBeanNamesForType(ApplicationArguments.class, true, false).length > 0;
@@ -38,7 +38,9 @@ public final class Availability {
         && (announcement == null || announcement.isUp());
   }
 
-  /** Returns whether instances with these settings have their readiness in a tag. */
+  /**
+   * Returns whether this instance, and so any configured like it, announces its readiness in a tag.
+   */
   public boolean isAnnounced() {
     return announcement != null;
   }

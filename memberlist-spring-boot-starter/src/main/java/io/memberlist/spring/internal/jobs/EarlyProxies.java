@@ -7,10 +7,10 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 
 /**
- * The proxies of guarded beans that were injected before they were finished, in a circular
- * reference. Spring demands that post-processing then returns the bean itself, and puts the proxy
- * in its place afterwards. But the processor of {@code @Scheduled} must get the proxy, or the job
- * runs unguarded. So the proxy passes through the processors, and this one, the last, undoes that.
+ * Keeps scheduled methods guarded when a bean's proxy was injected early, in a circular reference.
+ * Spring then requires post-processing to return the raw bean, but the {@code @Scheduled} processor
+ * must see the proxy. So the proxy is passed through the processors, and this one, which runs last,
+ * swaps the bean back.
  */
 public final class EarlyProxies implements BeanPostProcessor {
 
@@ -19,16 +19,16 @@ public final class EarlyProxies implements BeanPostProcessor {
   private final Map<String, Object> injected = new ConcurrentHashMap<>();
   private final Map<String, Swap> swapped = new ConcurrentHashMap<>();
 
-  /** Notes a proxy that is about to be injected. */
+  /** Records a proxy that is about to be injected early. */
   public void add(String name, Object proxy, ConfigurableBeanFactory beans) {
     injected.put(name, proxy);
-    beans.addBeanPostProcessor(this); // That moves it to the end if it is already there.
+    beans.addBeanPostProcessor(this); // Adding it again moves it to the end.
   }
 
-  /** Returns the proxy that stands for a finished bean, or null if none was injected. */
+  /** Returns the proxy that was injected early for this bean, or null if there is none. */
   public @Nullable Object swap(Object bean, String name) {
     var proxy = injected.remove(name);
-    // One that is left from a failed attempt to create the bean has another target.
+    // A proxy left over from a failed attempt to create the bean has a different target.
     if (proxy == null || ScheduledJobs.targetOf(proxy) != ScheduledJobs.targetOf(bean)) {
       return null;
     }

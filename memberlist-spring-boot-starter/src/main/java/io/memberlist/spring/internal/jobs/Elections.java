@@ -8,14 +8,14 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 
-/** Fits an election into the application whose publisher a coordinator was given. */
+/** Ties a coordinator election to the life cycle and settings of the application context. */
 public final class Elections {
 
   private static final int MOST_PER_NODE = 16;
 
   private Elections() {}
 
-  /** Enters the election, and retires from it as soon as the application's scheduler ends. */
+  /** Enters the election, and hands the coordinator role over when the context begins to close. */
   public static Coordinator enter(
       Coordinator.Builder builder, ApplicationEventPublisher publisher) {
     var election = build(builder);
@@ -25,7 +25,10 @@ public final class Elections {
     return election;
   }
 
-  /** A further coordinator of a node has settings of its own, so it gets its own election. */
+  /**
+   * Builds the coordinator, under a numbered election name if the node already has one, since their
+   * settings may differ.
+   */
   private static Coordinator build(Coordinator.Builder builder) {
     for (int next = 2; ; next++) {
       try {
@@ -39,19 +42,25 @@ public final class Elections {
     }
   }
 
-  /** It is added last, so the application's own listeners of the event still have the role. */
+  /**
+   * Hands over the coordinator role when the context closes. It is registered last, so that the
+   * application's own listeners run before the hand-over.
+   */
   private record Retirement(ApplicationContext context, Coordinator election)
       implements ApplicationListener<ContextClosedEvent> {
 
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
       if (event.getApplicationContext() == context) {
-        var unused = election.handOver(); // The coordinator's stop phase waits for it.
+        var unused = election.handOver(); // The coordinator awaits this when it stops.
       }
     }
   }
 
-  /** Returns whether older versions announce a blank application with this one's settings. */
+  /**
+   * Returns whether older versions, given this application's settings, would announce a blank
+   * application name.
+   */
   public static boolean wasNamedBlank(ApplicationEventPublisher publisher) {
     if (!(publisher instanceof ConfigurableApplicationContext context) || !context.isActive()) {
       return false;

@@ -12,7 +12,7 @@ import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 
-/** Puts a {@link JobGuard} into the proxy of a bean, which it creates if there is none. */
+/** Adds a {@link JobGuard} to a bean's proxy, creating the proxy if necessary. */
 public final class GuardProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor {
 
   private static final long serialVersionUID = 1L;
@@ -30,7 +30,7 @@ public final class GuardProxies extends AbstractBeanFactoryAwareAdvisingPostProc
     }
   }
 
-  /** Returns the class of the proxy that a bean of the given class gets. */
+  /** Returns the proxy class that a bean of the given class will get. */
   public static Class<?> typeOf(
       Class<?> type, String name, JobGuard guard, @Nullable BeanFactory beans) {
     var advisor = new DefaultPointcutAdvisor(GUARDED, guard);
@@ -51,7 +51,7 @@ public final class GuardProxies extends AbstractBeanFactoryAwareAdvisingPostProc
     var advisor = new DefaultPointcutAdvisor(GUARDED, guard);
     var proxy =
         new GuardProxies(advisor, beans, ofClass).postProcessAfterInitialization(bean, name);
-    // Behind @Async, the guard sees when the job ends and not only when it is submitted.
+    // Move the guard inside @Async, so that it sees the job end rather than just its submission.
     if (proxy instanceof Advised chain
         && chain.indexOf(advisor) == 0
         && chain.getAdvisorCount() > 1

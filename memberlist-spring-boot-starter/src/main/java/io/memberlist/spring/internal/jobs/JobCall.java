@@ -9,12 +9,12 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the guard of a method why this thread calls it.
+ * Tells a {@link JobGuard}, through a thread-local, why its method is being called.
  *
- * <p>Every run of a job enters through a task that calls the bean's proxy, and so gets what Spring
- * puts around it: {@code @Async}, the observation, and the scheduler's decorator and error handler.
- * A {@link Due} call asks for a turn. If it gets one only later, its task runs once more, as a
- * {@link Granted} call.
+ * <p>Every job run starts as a task that calls the bean's proxy, so that {@code @Async},
+ * observations, and the scheduler's decorator and error handler all apply. A {@link Due} call asks
+ * for permission to run. If that is granted only later, the task runs again as a {@link Granted}
+ * call.
  */
 abstract class JobCall {
 
@@ -26,7 +26,9 @@ abstract class JobCall {
     this.method = method;
   }
 
-  /** Returns why this thread calls the method, or null if no task does. It tells that only once. */
+  /**
+   * Returns and clears this thread's pending call of the method, or returns null if there is none.
+   */
   static @Nullable JobCall take(Method method) {
     var call = CURRENT.get();
     if (call == null || !call.method.equals(method.getName())) {
@@ -36,7 +38,9 @@ abstract class JobCall {
     return call;
   }
 
-  /** Runs a task as this call, and returns whether that has reached a guard. */
+  /**
+   * Runs a task with this as the thread's pending call, and returns whether a guard consumed it.
+   */
   final boolean make(Runnable task) {
     CURRENT.set(this);
     try {
@@ -52,7 +56,7 @@ abstract class JobCall {
 
     final Runnable task;
 
-    /** Runs other work where the task runs. */
+    /** Runs other work on the task's scheduler. */
     final Executor scheduler;
 
     /** The due time of a cron job; null for any other. */
@@ -60,10 +64,10 @@ abstract class JobCall {
 
     final Period period;
 
-    /** The due times that have come while this one was late, which Spring leaves out. */
+    /** The due times that Spring skips because they passed while this call was late. */
     final List<Instant> leftOut;
 
-    /** Completes when the task has ended, from when the scheduler counts a delay. */
+    /** Completes with the task's end time, from which the scheduler measures a fixed delay. */
     final CompletableFuture<Instant> returned = new CompletableFuture<>();
 
     Due(
@@ -90,7 +94,7 @@ abstract class JobCall {
     }
   }
 
-  /** A call that already has its turn: one that is caught up, or a run on demand. */
+  /** A call that already has permission to run: a deferred call, or a run on demand. */
   static final class Granted extends JobCall {
 
     final JobRun run;
@@ -100,7 +104,10 @@ abstract class JobCall {
       this.run = run;
     }
 
-    /** The guard ends the run, unless the task fails before it, as when an executor rejects it. */
+    /**
+     * Runs the task. If it fails before the run begins, as when an executor rejects it, records the
+     * run as failed.
+     */
     void run(Runnable task) {
       try {
         if (!make(task)) {

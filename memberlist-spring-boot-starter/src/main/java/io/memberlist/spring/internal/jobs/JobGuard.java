@@ -24,12 +24,12 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
 import org.springframework.util.ReflectionUtils;
 
-/** Lets the guarded methods of one bean run only when the coordinator gives them a turn. */
+/** Lets a bean's {@code @RunOnCoordinator} methods run only when the election permits it. */
 public final class JobGuard implements MethodInterceptor {
 
   static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.coordinator");
 
-  /** A guarded method, by the name that the instances know it by. */
+  /** A guarded method and its cluster-wide job name. */
   private record Guarded(
       String name,
       Method method,
@@ -37,7 +37,10 @@ public final class JobGuard implements MethodInterceptor {
       @Nullable Occasion declared,
       AtomicBoolean warned) {
 
-    /** Returns the occasion of a call that the scheduler has not made, given that of its thread. */
+    /**
+     * Classifies a call not made by the scheduler, for the warning if it is skipped. Null means no
+     * warning.
+     */
     @Nullable Occasion occasion(@Nullable Occasion ofThread, boolean switchedOff) {
       if (declared != null) {
         return declared;
@@ -57,9 +60,9 @@ public final class JobGuard implements MethodInterceptor {
   }
 
   /**
-   * What the calling thread knows about a call.
+   * The context of a call, captured on the calling thread.
    *
-   * @param again repeats the call from where that thread was
+   * @param again a clone of the invocation, to repeat it from the same point in the advice chain
    */
   private record Caller(
       Thread thread,
@@ -68,8 +71,8 @@ public final class JobGuard implements MethodInterceptor {
       ProxyMethodInvocation again) {}
 
   /**
-   * Identifies a deferred call. Its text is logged, and so leaves out the arguments. Its hash is
-   * fixed at the call, because an argument may change while the call waits.
+   * Identifies a deferred call. {@code toString} omits the arguments because it is logged. The hash
+   * is computed once, because an argument may change while the call waits.
    */
   private record Call(JobGuard bean, Method method, String name, List<Object> arguments, int hash) {
     Call(JobGuard bean, Method method, String name, List<Object> arguments) {
@@ -160,7 +163,10 @@ public final class JobGuard implements MethodInterceptor {
     }
   }
 
-  /** Returns the advice that goes before {@code @Async}, which moves the call to another thread. */
+  /**
+   * Returns an advice that captures the caller's context before {@code @Async} moves the call to
+   * another thread.
+   */
   public MethodInterceptor beforeAsync() {
     return call -> {
       var invocation = (ProxyMethodInvocation) call;
@@ -182,14 +188,14 @@ public final class JobGuard implements MethodInterceptor {
   }
 
   /**
-   * Returns a run that may begin now. Otherwise a job's task may run again later, or {@code late}
-   * gets the run of any other call on a scheduler's thread.
+   * Returns a run if the call may proceed now. If it is deferred instead, either the job's task is
+   * rerun later or {@code late} receives the run on a background thread.
    */
   Optional<JobRun> ask(ProxyMethodInvocation invocation, Consumer<JobRun> late) {
     var method = invocation.getMethod();
     var carried = carriedBy(invocation);
     var caller = carried != null ? carried : caller(invocation);
-    // A reactive method is called once, and the scheduler only subscribes at each due time.
+    // Check again here: a reactive method is called only once, then subscribed to at each due time.
     var why = caller.why != null ? caller.why : JobCall.take(method);
     var run =
         why instanceof Granted granted
@@ -210,15 +216,16 @@ public final class JobGuard implements MethodInterceptor {
       Consumer<JobRun> late) {
     var method = invocation.getMethod();
     var guarded = guarded(method);
-    // A periodic method that calls a guarded one of the same name does not make that one periodic.
+    // A periodic task may call an unscheduled guarded method of the same name. That counts as an
+    // ordinary call.
     if (why instanceof Due due && (guarded.scheduled || due.instant != null)) {
-      // The task of such an outer method must not run again.
+      // If the task belongs to another method of the same name, defer only this call, not the task.
       boolean ownTask = ScheduledJobs.isTaskOf(due.task, guarded.method, invocation.getProxy());
       return jobs.askScheduled(
           guarded.name,
           due,
           ownTask ? run -> new Granted(method, run).run(due.task) : late,
-          // Of scheduled calls, only that of a job with nothing but an initial delay is dropped.
+          // This warning is for one-time jobs (initialDelay only), whose call is dropped.
           () -> guarded.warnOnce(Occasion.START));
     }
     var arguments = Arrays.asList(invocation.getArguments());
@@ -243,7 +250,10 @@ public final class JobGuard implements MethodInterceptor {
         });
   }
 
-  /** Returns what a call that does not run returns. */
+  /**
+   * Returns the result of a skipped call: zero, false, a completed future, an empty optional or
+   * null.
+   */
   private static @Nullable Object nothing(Class<?> type) {
     if (type.isPrimitive() && type != void.class) {
       return Array.get(Array.newInstance(type, 1), 0);

@@ -17,7 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** The meters of jobs. Their tag is not "job", which Prometheus uses for the scraped target. */
+/**
+ * The job meters. They are tagged "job.name", because Prometheus uses "job" for the scrape target.
+ */
 final class JobMeters {
 
   private static final String NAME = "job.name";
@@ -44,7 +46,10 @@ final class JobMeters {
     return meters;
   }
 
-  /** Meters come and go with the jobs, so this class removes them itself. */
+  /**
+   * Registers the meters, but returns only the fixed gauge. This class removes the per-job meters
+   * itself.
+   */
   private synchronized List<Meter> bind(MeterRegistry found, Tags common) {
     registry = found;
     tags = common;
@@ -56,7 +61,10 @@ final class JobMeters {
             .register(found));
   }
 
-  /** The timers exist from the start, since a rate misses the first value of a series. */
+  /**
+   * Adds a job's meters. Timers are registered up front, because rate queries miss a series' first
+   * value.
+   */
   synchronized void add(String job, Schedule schedule) {
     schedules.put(job, schedule);
     var bound = registry;
@@ -98,8 +106,8 @@ final class JobMeters {
   }
 
   /**
-   * A run may take as long as the last one did before it counts as overdue. An instance whose node
-   * has left hears of no runs, and so cannot tell.
+   * Returns by how many seconds a successful run is overdue, allowing for the last run's duration.
+   * Returns zero if the node is not running, because it then hears of no runs.
    */
   private double overdueSeconds(String name) {
     var schedule = schedules.get(name);

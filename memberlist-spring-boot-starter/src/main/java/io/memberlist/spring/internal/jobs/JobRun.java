@@ -7,13 +7,16 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a guarded method or of {@code runOnce}, from getting its turn to giving it back. */
+/**
+ * One run of a guarded method or of {@code runOnce}, which holds the election's permission (turn)
+ * until closed.
+ */
 final class JobRun implements AutoCloseable {
 
-  /** On whose behalf the job runs. */
+  /** The trigger of a run. */
   enum Cause {
     SCHEDULER,
-    /** Any other caller of the method. */
+    /** A direct call of the method, not by the scheduler. */
     CALL,
     RUN_NOW
   }
@@ -22,10 +25,13 @@ final class JobRun implements AutoCloseable {
   final String nameInMeters;
   final Cause cause;
 
-  /** Completes once the turn is back, so that whoever waits for it can ask for the next. */
+  /**
+   * Completes after the turn is released, so that a waiting caller can immediately request another
+   * run.
+   */
   final CompletableFuture<Job.Run> closed = new CompletableFuture<>();
 
-  /** Whether the method runs apart from its caller, being {@code @Async} or reactive. */
+  /** Whether the method runs asynchronously, because it is {@code @Async} or reactive. */
   volatile boolean detached;
 
   private final JobRunner runner;
@@ -58,7 +64,7 @@ final class JobRun implements AutoCloseable {
     return started;
   }
 
-  /** Records the outcome, which a reactive run that is cancelled does not have. */
+  /** Records the outcome. Not called for a cancelled reactive run. */
   void end(@Nullable Throwable failure) {
     outcome = runner.ended(this, Duration.ofNanos(System.nanoTime() - startNanos), failure);
   }

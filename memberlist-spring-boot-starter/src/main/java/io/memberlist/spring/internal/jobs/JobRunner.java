@@ -36,15 +36,18 @@ import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.ClassUtils;
 
-/** Gets the turns for an application's jobs from the election, and records their runs. */
+/** Asks the election for permission to run the application's jobs, and records their runs. */
 public final class JobRunner {
 
-  /** The name in meters of all jobs that the application names at run time. */
+  /** The meter tag value shared by all {@code runOnce} jobs, whose names are chosen at run time. */
   static final String NAMED_IN_CODE = "other";
 
   private static final Executor NEW_THREAD = new SimpleAsyncTaskExecutor("late-");
 
-  /** The coordinator answers sooner, unless its node has stopped or runs in virtual time. */
+  /**
+   * How long to await the coordinator's answer. This expires only if its node has stopped or uses
+   * virtual time.
+   */
   private static final long ANSWER_SECONDS = 2;
 
   private static final int MOST_NAMES = 1000;
@@ -58,13 +61,16 @@ public final class JobRunner {
   private final ManualRuns manualRuns;
   private final Map<String, JobTimes> times = new ConcurrentHashMap<>();
 
-  /** For each job, the call of its method on the current bean, which a refresh replaces. */
+  /**
+   * For each job, the action that calls its method on the current bean. A refresh can replace the
+   * bean.
+   */
   private final Map<String, Consumer<JobRun>> calls = new ConcurrentHashMap<>();
 
   private final Set<JobRun> running = ConcurrentHashMap.newKeySet();
   private volatile @Nullable JobMeters meters;
 
-  /** The latest due time of each name that has run without the election. */
+  /** For each {@code runOnce} name, the last due time that ran without an election. */
   private final Map<String, Instant> ranAlone = new ConcurrentHashMap<>();
 
   /**
@@ -111,7 +117,7 @@ public final class JobRunner {
     }
   }
 
-  /** Adds a scheduled job, with its method and the task that calls that for a run on demand. */
+  /** Adds a scheduled job. {@code task} calls its method, for runs on demand and deferred runs. */
   void add(String job, Schedule schedule, Method method, Runnable task) {
     times.put(job, new JobTimes(schedule, Instant.now()));
     calls.put(job, run -> new Granted(method, run).run(task));
@@ -138,7 +144,7 @@ public final class JobRunner {
     times.values().forEach(each -> each.scheduled(Instant.now()));
   }
 
-  /** Returns null unless this instance schedules the job. */
+  /** Returns the job's timing state, or null unless this instance schedules the job. */
   @Nullable JobTimes times(String job) {
     return times.get(job);
   }
@@ -148,20 +154,22 @@ public final class JobRunner {
   }
 
   /**
-   * Asks for a call by the scheduler. Unless it may run now, {@code late} may get it later.
+   * Returns a run if a call by the scheduler may proceed now. Otherwise {@code late} may receive
+   * one later.
    *
-   * @param skipped is told if the call is dropped for good, because another instance has the job
+   * @param skipped runs if the call is dropped because another instance runs the job
    */
   Optional<JobRun> askScheduled(String job, Due due, Consumer<JobRun> late, Runnable skipped) {
     var now = Instant.now();
     var instant = due.instant;
     var own = times.get(job);
     if (own != null) {
-      // A scheduler may call a moment early, and the next due time must follow this one even so.
+      // If the scheduler calls slightly early, record the due time, so that the next one is
+      // computed after it.
       own.called(instant != null && instant.isAfter(now) ? instant : now);
       var unused = due.returned.thenAccept(own::returned);
     }
-    // A job is unregistered while its bean is being destroyed, but Spring still schedules it.
+    // While a job's bean is being destroyed, the job is unregistered but Spring still schedules it.
     // Such a call waits until the job is registered again, and must then go to the new bean.
     Consumer<JobRun> call = own != null ? late : run -> calls.getOrDefault(job, late).accept(run);
     var later = onScheduler(due.scheduler, turn -> call.accept(scheduledRun(job, turn)));
@@ -193,7 +201,10 @@ public final class JobRunner {
     }
   }
 
-  /** Supplies the work for a due time from before this instance's scheduler began. */
+  /**
+   * Gives the election the work for a due time that passed before this instance's scheduler
+   * started.
+   */
   void supply(String job, Instant due, Executor scheduler, Consumer<JobRun> late) {
     election.due(
         job,
@@ -206,12 +217,17 @@ public final class JobRunner {
     return new JobRun(this, job, job, Cause.SCHEDULER, turn);
   }
 
-  /** Returns the latest run that has ended or was lost; null if none is known. */
+  /**
+   * Returns the latest run that has ended or was lost with its instance, or null if none is known.
+   */
   static Job.@Nullable Run lastRun(JobView view) {
     return view.lost() != null ? view.lost() : view.job().lastRun();
   }
 
-  /** Like {@link #askScheduled}, for any other caller. Equal calls are deferred only once. */
+  /**
+   * Like {@link #askScheduled}, for calls not made by the scheduler. Equal calls are deferred only
+   * once.
+   */
   Optional<JobRun> askCalled(String job, Object call, Consumer<JobRun> late, Runnable skipped) {
     Function<Turn, JobRun> run = turn -> new JobRun(this, job, job, Cause.CALL, turn);
     return isAlone()
@@ -221,7 +237,10 @@ public final class JobRunner {
             .map(run);
   }
 
-  /** Runs a due time on this thread if it is this instance's now, or later on the scheduler. */
+  /**
+   * Runs the work on this thread if the election permits it now. If permitted later, it runs on the
+   * scheduler.
+   */
   public void runOnce(String job, Instant due, Runnable work) {
     Consumer<Turn> late =
         turn -> {
@@ -280,7 +299,10 @@ public final class JobRunner {
     running.remove(run);
   }
 
-  /** A scheduler with a concurrency limit blocks its caller, which must not be the election. */
+  /**
+   * Returns a callback that submits {@code late} to the scheduler from a new thread. A scheduler
+   * with a concurrency limit could otherwise block the election.
+   */
   private Consumer<Turn> onScheduler(@Nullable Executor own, Consumer<Turn> late) {
     return turn -> HandOff.to(NEW_THREAD, () -> submit(own, () -> late.accept(turn)));
   }
@@ -291,7 +313,7 @@ public final class JobRunner {
     } catch (NoThreadException e) {
       runHere(job, "its scheduler was short of threads");
     } catch (RejectedExecutionException stopping) {
-      // The scheduler has ended, but the hand-over waits for this job.
+      // The scheduler has shut down, but the hand-over waits for this job, so run it here.
       runHere(job, "the application was stopping");
     }
   }
@@ -324,7 +346,9 @@ public final class JobRunner {
     return answer.join();
   }
 
-  /** Starts no more runs, here or on demand elsewhere. Those under way go on. */
+  /**
+   * Leaves the election and stops handling requests for runs on demand. Runs in progress continue.
+   */
   public void leaveElection() {
     election.close();
     manualRuns.close();

@@ -40,7 +40,7 @@ public final class JobShapes {
   private final Class<?> type;
   private final List<Method> methods;
 
-  /** Looks at the methods of a bean's class. */
+  /** Collects the guarded and the scheduled methods of a bean class. */
   public JobShapes(Class<?> type) {
     this.type = type;
     this.methods =
@@ -98,7 +98,8 @@ public final class JobShapes {
   }
 
   /**
-   * Returns the guarded listeners of members that go, unless a schedule makes up for a lost call.
+   * Returns the guarded listeners of member failures, except scheduled ones, whose next run makes
+   * up for a lost event.
    */
   public List<Method> guardedDepartureListeners() {
     return guardedListeners(JobShapes::reportsDepartures).stream()
@@ -130,7 +131,7 @@ public final class JobShapes {
         .toList();
   }
 
-  /** Returns the jobs' names that have a placeholder or an expression. */
+  /** Returns the job names that contain a placeholder or an expression. */
   public List<String> unresolvedNames() {
     return methods.stream()
         .map(method -> AnnotatedElementUtils.findMergedAnnotation(method, RunOnCoordinator.class))
@@ -164,7 +165,7 @@ public final class JobShapes {
   }
 
   /**
-   * Refuses a bean whose class cannot be extended although a method needs that.
+   * Rejects a bean whose class is final although one of its methods needs a subclass proxy.
    *
    * @throws IllegalStateException with the reason and the remedy
    */
@@ -177,7 +178,10 @@ public final class JobShapes {
     }
   }
 
-  /** The method of a generic interface has other parameter types, so those match by name. */
+  /**
+   * Returns whether an interface declares the method. Methods with parameters match by name only,
+   * because generics change the parameter types.
+   */
   private boolean isImplementation(Method method) {
     if (method.getParameterCount() == 0) {
       return isInInterfaceOf(type, method);

@@ -10,13 +10,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells when one of this instance's scheduled jobs should start, by what its scheduler has done.
- * The parameter {@code last} is the latest run on any instance, and {@code notBefore} the end of
- * the waits that the job observes on purpose.
+ * Computes when a scheduled job should start on this instance, from its scheduler's past calls. In
+ * all methods, {@code last} is the latest run on any instance, and {@code notBefore} is the end of
+ * any deliberate wait at startup or during a hand-over.
  */
 final class JobTimes {
 
-  /** A call of a periodic job that the election makes once the job is here and due. */
+  /**
+   * A deferred call of a periodic job, which runs once the job is assigned to this instance and
+   * due.
+   */
   private record Kept(Instant since, Period period) {}
 
   final Schedule schedule;
@@ -27,7 +30,7 @@ final class JobTimes {
   private int openCalls;
   private @Nullable Kept kept;
 
-  /** The first due time that got no turn while no other instance had the job. */
+  /** The first due time that was refused although no other instance was assigned the job. */
   private @Nullable Instant unserved;
 
   JobTimes(Schedule schedule, Instant now) {
@@ -35,25 +38,30 @@ final class JobTimes {
     scheduledAt = now;
   }
 
-  /** Notes that the scheduler begins, which may be long after the job's bean was created. */
+  /** Records that the scheduler has started, which may be long after the job's bean was created. */
   synchronized void scheduled(Instant now) {
     scheduledAt = now;
   }
 
-  /** Notes a call by the scheduler. */
+  /** Records a call by the scheduler. */
   synchronized void called(Instant now) {
     calledAt = now;
     freeAt = now;
     openCalls++;
   }
 
-  /** Notes the end of such a call, which is that of its run unless the run is asynchronous. */
+  /**
+   * Records that the scheduler's call has returned. An asynchronous run may still be in progress.
+   */
   synchronized void returned(Instant now) {
     freeAt = latest(freeAt, now);
     openCalls--;
   }
 
-  /** Notes that a call for a due time got no turn. */
+  /**
+   * Records that a due time was refused. {@code elsewhere} means that another instance is assigned
+   * the job.
+   */
   synchronized void refused(Instant due, boolean elsewhere, Job.@Nullable Run last) {
     if (elsewhere) {
       unserved = null;
@@ -62,18 +70,20 @@ final class JobTimes {
     }
   }
 
-  /** Notes that the election keeps a call of a periodic job. */
+  /** Records that the election has deferred a call of a periodic job. */
   synchronized void kept(Instant now, Period period) {
     kept = kept != null ? kept : new Kept(now, period);
   }
 
-  /** Notes the end of a run that the scheduler had called for. */
+  /** Records the end of a run that the scheduler triggered. */
   synchronized void ended() {
     unserved = null;
     kept = null;
   }
 
-  /** Returns when the scheduler is to call next, which lies in the past if it is busy. */
+  /**
+   * Returns when the scheduler's next call is due, which is in the past if the scheduler is busy.
+   */
   synchronized Optional<Instant> nextCall(Instant now) {
     var called = calledAt;
     return called == null
@@ -81,13 +91,16 @@ final class JobTimes {
         : schedule.next(called, openCalls > 0 ? latest(freeAt, now) : freeAt);
   }
 
-  /** Returns when the job is to start next, if no other instance has it. */
+  /** Returns the job's next start time, assuming that no other instance is assigned the job. */
   synchronized Optional<Instant> nextRun(Instant now, Job.@Nullable Run last, Instant notBefore) {
     var owed = owed(last).map(due -> latest(due, notBefore)).filter(now::isBefore);
     return earliest(owed, nextCall(now).map(due -> latest(due, notBefore)));
   }
 
-  /** Returns since when the job should have started, if no other instance has it. */
+  /**
+   * Returns when an overdue job should have started, assuming that no other instance is assigned
+   * it.
+   */
   synchronized Optional<Instant> waitingSince(
       Instant now, Job.@Nullable Run last, Instant notBefore) {
     return earliest(owed(last), nextCall(now))
@@ -106,7 +119,10 @@ final class JobTimes {
     return earliest(unserved(last), periodic);
   }
 
-  /** A run that has ended since has served it. After one that ended before, the next is owed. */
+  /**
+   * Returns the refused due time that still needs a run, or empty if a run has ended since. If the
+   * next due time after {@code last} is later, returns that instead.
+   */
   private Optional<Instant> unserved(Job.@Nullable Run last) {
     var due = unserved;
     if (due == null || last == null) {
@@ -117,7 +133,9 @@ final class JobTimes {
         : Optional.empty();
   }
 
-  /** Returns when the next run is due. A period such as {@code Long.MAX_VALUE} would overflow. */
+  /**
+   * Returns when the next run is due, or {@code NEVER} for a period so long that it could overflow.
+   */
   static Instant after(Period period, Instant start, Instant end) {
     boolean endless = period.length().toSeconds() >= JobStatus.NEVER.getEpochSecond();
     return endless ? JobStatus.NEVER : period.after(start, end);

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
 
-/** Reports the jobs, once the instance is in the election. */
+/** Reports the status of the jobs, once this instance has entered the election. */
 public final class JobsStatus implements FeatureStatus {
 
   private static final String BEAN_NAME = "memberlistJobsStatus";
@@ -29,8 +29,8 @@ public final class JobsStatus implements FeatureStatus {
   }
 
   /**
-   * Registers the status, and the bean that makes a stop wait for runs on demand, unless another
-   * coordinator of the application has done so.
+   * Registers this status and the bean that makes shutdown wait for runs on demand, unless another
+   * coordinator already has.
    */
   public static void register(SingletonBeanRegistry beans, Memberlist node, JobRunner runner) {
     if (!beans.containsSingleton(BEAN_NAME)) {
@@ -45,7 +45,7 @@ public final class JobsStatus implements FeatureStatus {
     var views = new TreeMap<String, JobView>();
     election.jobs().forEach(view -> views.put(view.job().name(), view));
     var running = runner.running();
-    // A name of runOnce has no record before its first run has ended.
+    // The election lists a runOnce job only after its first run has ended, so add the running ones.
     running.forEach(run -> views.computeIfAbsent(run.job, election::job));
     var now = Instant.now();
     return views.values().stream().map(view -> describe(view, running, now)).toList();
@@ -89,7 +89,10 @@ public final class JobsStatus implements FeatureStatus {
     return runs.stream().min(Comparator.comparing(run -> Objects.requireNonNull(run.started())));
   }
 
-  /** What was due during a wait that ends at {@code notBefore} counts as due then. */
+  /**
+   * Returns when an overdue job should have started. Due times before {@code notBefore} count as
+   * due then.
+   */
   private static Optional<Instant> waitingSince(
       JobView view, @Nullable JobTimes times, Instant now, Instant notBefore) {
     var last = JobRunner.lastRun(view);
@@ -116,7 +119,7 @@ public final class JobsStatus implements FeatureStatus {
     };
   }
 
-  /** Among failures, a run without an exception is one that was lost. */
+  /** Converts a run for the report. A failure without an exception is marked as lost. */
   private static JobStatus.@Nullable Run run(Job.@Nullable Run run, boolean isFailure) {
     return run == null
         ? null

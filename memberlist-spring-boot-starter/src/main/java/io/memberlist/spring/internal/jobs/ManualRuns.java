@@ -28,12 +28,12 @@ import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 /**
- * Starts this instance's scheduled jobs on demand, and asks the other instances to start theirs. A
- * stop of the application waits for these runs together with those of Spring's scheduler.
+ * Starts this instance's scheduled jobs on demand, and asks the other instances to start theirs.
+ * Shutdown waits for these runs in the same phase as for Spring's scheduler.
  */
 public final class ManualRuns implements SmartLifecycle {
 
-  /** Not the scheduler's, so that a job can be run while another one hangs. */
+  /** Starts a thread per run, so that a job can run even while another blocks the scheduler. */
   private static final Executor NEW_THREAD = new SimpleAsyncTaskExecutor("run-now-");
 
   private final Memberlist node;
@@ -65,14 +65,16 @@ public final class ManualRuns implements SmartLifecycle {
     switchedOff = jobs;
   }
 
-  /** Returns whether a job is switched off here and no other instance, such as a worker, has it. */
+  /**
+   * Returns whether a job's schedule is disabled here and no other instance has registered the job.
+   */
   boolean isSwitchedOff(String job) {
     return switchedOff.contains(job)
         && runner.election().job(job).addedBy() == AddedBy.NOBODY
         && !runner.election().belongsToPeer(job);
   }
 
-  /** Runs a job wherever it is. The future's dependent stages may block. */
+  /** Runs a job on the instance that is assigned it. The future's dependent stages may block. */
   public CompletableFuture<Job.Run> runNow(String job) {
     var run = runner.isAlone() ? start(job, () -> {}) : requests.runNow(job);
     var result = new CompletableFuture<Job.Run>();
@@ -86,12 +88,16 @@ public final class ManualRuns implements SmartLifecycle {
                     failure instanceof RunNowException refusal ? report(job, refusal) : failure);
               }
             },
-            // If the run has already ended, the result has no stage yet that could block.
+            // If the run has already ended, no dependent stage exists yet, so it is safe to fall
+            // back to this thread.
             run.isDone() ? task -> HandOff.orRunHere(NEW_THREAD, task) : this::onNewThread);
     return result;
   }
 
-  /** Waits for a thread, because the caller's stages must not block a running node's channel. */
+  /**
+   * Runs the completion on a new thread, retrying while none is available, because the caller's
+   * stages must not block the channel. Runs it inline if the node has stopped.
+   */
   private void onNewThread(Runnable completion) {
     try {
       HandOff.to(NEW_THREAD, completion);
@@ -110,7 +116,9 @@ public final class ManualRuns implements SmartLifecycle {
     }
   }
 
-  /** Logs a refusal, because the button of a long job does not wait for the future. */
+  /**
+   * Logs and returns a refusal, because a caller that starts a long job may never check the future.
+   */
   private RunNowException report(String job, RunNowException given) {
     boolean unscheduled =
         given.reason() == Reason.UNKNOWN_JOB || given.reason() == Reason.NO_INSTANCE;
@@ -121,7 +129,10 @@ public final class ManualRuns implements SmartLifecycle {
     return refusal;
   }
 
-  /** The election knows neither of calls by hand, nor of the runs of an instance that is alone. */
+  /**
+   * Starts a job here unless it is already running. The election cannot check that: it sees neither
+   * direct calls nor the runs of a sole instance.
+   */
   private CompletableFuture<Job.Run> start(String job, Turn turn) {
     var method = methods.get(job);
     var run = new JobRun(runner, job, job, JobRun.Cause.RUN_NOW, () -> end(job, turn));
@@ -161,7 +172,9 @@ public final class ManualRuns implements SmartLifecycle {
     return CompletableFuture.failedFuture(RunFailures.of(reason, job, node.config().name()));
   }
 
-  /** Makes a scheduled run wait for a run on demand, where no election does that. */
+  /**
+   * Waits for the job's run on demand to end. Prevents overlapping runs when no election is used.
+   */
   void awaitEnd(String job) {
     var run = running.get(job);
     if (run != null) {
@@ -169,14 +182,17 @@ public final class ManualRuns implements SmartLifecycle {
     }
   }
 
-  /** Keys can change while the node runs, so this is asked for each request. */
+  /**
+   * Returns whether requests from other members can be trusted. Checked per request, because
+   * encryption keys can change.
+   */
   private boolean isTrusted() {
     try {
       KeyRequirement.check(
           node, environment != null ? environment : new StandardEnvironment(), "start jobs");
       return true;
     } catch (InvalidMemberlistPropertyException e) {
-      return false; // The caller is told of the reason and the remedy.
+      return false; // The requesting instance reports the reason and the remedy.
     }
   }
 
@@ -196,7 +212,10 @@ public final class ManualRuns implements SmartLifecycle {
   @Override
   public void stop() {}
 
-  /** Spring waits for the callback, for at most its timeout per shutdown phase. */
+  /**
+   * Calls back when all runs on demand have ended. Spring waits at most its timeout per shutdown
+   * phase.
+   */
   @Override
   public void stop(Runnable callback) {
     var ends =
@@ -204,7 +223,10 @@ public final class ManualRuns implements SmartLifecycle {
     var unused = CompletableFuture.allOf(ends).whenComplete((all, cancelled) -> callback.run());
   }
 
-  /** Ends the calls that are waiting, because a node that fails does not tell its channels. */
+  /**
+   * Ends the pending {@code runNow} requests, because a node that fails does not notify its
+   * channels.
+   */
   public void nodeFailed() {
     requests.stopping();
   }

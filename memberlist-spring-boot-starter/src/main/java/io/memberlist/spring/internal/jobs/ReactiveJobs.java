@@ -17,13 +17,17 @@ import reactor.core.publisher.Flux;
 
 /**
  * Guards reactive methods and Kotlin's suspending functions. Spring calls a scheduled reactive
- * method once and subscribes at every due time, so each subscription needs a turn.
+ * method once and subscribes at every due time, so each subscription must ask for permission to
+ * run.
  */
 final class ReactiveJobs {
 
   private static final String FLOW = "kotlinx.coroutines.flow.Flow";
 
-  /** Micrometer's key in Reactor's context. The class that declares it needs another library. */
+  /**
+   * Micrometer's key in Reactor's context, copied because its declaring class needs another
+   * library.
+   */
   private static final String OBSERVATION = "micrometer.observation";
 
   private ReactiveJobs() {}

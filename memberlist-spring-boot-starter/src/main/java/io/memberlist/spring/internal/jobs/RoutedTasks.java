@@ -7,7 +7,7 @@ import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Makes tasks that stand in for one of Spring's: they have its scheduler and its name. */
+/** Creates replacements for a Spring task that keep its scheduler qualifier and its name. */
 final class RoutedTasks {
 
   private final Runnable original;
@@ -18,7 +18,10 @@ final class RoutedTasks {
     call = jobs.callOf(original).orElseGet(() -> byName(original));
   }
 
-  /** Finds the method of a task that is no job, but shares its name with a guarded method. */
+  /**
+   * Finds a task's method from its {@code toString}, for tasks that merely share a guarded method's
+   * name.
+   */
   private static @Nullable ScheduledMethodRunnable byName(Runnable task) {
     var text = task.toString();
     int dot = text.lastIndexOf('.');
@@ -27,11 +30,14 @@ final class RoutedTasks {
       var method = ReflectionUtils.findMethod(type, text.substring(dot + 1));
       return method == null ? null : new ScheduledMethodRunnable(task, method);
     } catch (ClassNotFoundException | LinkageError e) {
-      return null; // The application has registered a task of its own.
+      return null; // The task is the application's own, not a @Scheduled method.
     }
   }
 
-  /** Tracing agents name a span after the method only for a {@link ScheduledMethodRunnable}. */
+  /**
+   * Returns a replacement task that runs {@code work}. Where possible it is a {@link
+   * ScheduledMethodRunnable}, so that tracing agents name the span after the method.
+   */
   Runnable running(Runnable work) {
     var routed = new Routed(original, work);
     if (call == null) {

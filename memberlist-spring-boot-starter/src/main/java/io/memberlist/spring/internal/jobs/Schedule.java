@@ -27,16 +27,16 @@ import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.StringUtils;
 
 /**
- * The active {@code @Scheduled} annotations of a method. They are read here because Spring
- * schedules them only after the node has told the others which jobs it has.
+ * The active {@code @Scheduled} annotations of a method. They are parsed here because the node
+ * announces its jobs before Spring schedules them.
  */
 final class Schedule {
 
   /**
-   * The times of one annotation.
+   * The due times of one annotation.
    *
-   * @param first the first due time of a periodic job, once the scheduler has got it
-   * @param next tells from the start and the end of a run when the next is due, if one is
+   * @param first the first due time of a periodic job; null until it is scheduled
+   * @param next maps a run's start and end to the next due time, or null if there is none
    */
   record Part(
       boolean isCron,
@@ -47,7 +47,10 @@ final class Schedule {
       return new Part(true, null, (start, end) -> after.apply(end));
     }
 
-    /** After a run that took longer than its rate, the next is due at once. */
+    /**
+     * Returns a periodic part. If a run takes longer than the fixed rate, the next is due
+     * immediately.
+     */
     static Part periodic(Period period, @Nullable Instant first) {
       return new Part(
           false,
@@ -62,7 +65,10 @@ final class Schedule {
   private final List<String> texts = new ArrayList<>();
   private final List<Part> declared = new ArrayList<>();
 
-  /** What the scheduler got, which differs if a placeholder has a random value. */
+  /**
+   * The parts as actually scheduled. They differ from {@code declared} if a placeholder has a
+   * random value.
+   */
   private final List<Part> scheduled = new CopyOnWriteArrayList<>();
 
   private final Instant created = Instant.now();
@@ -70,7 +76,7 @@ final class Schedule {
 
   private Schedule() {}
 
-  /** Reads the text of another instance's schedule. What it cannot read is never due. */
+  /** Parses the text of another instance's schedule, ignoring unreadable parts. */
   static Schedule parse(String text) {
     var schedule = new Schedule();
     for (var part : text.split(", ", -1)) {
@@ -94,7 +100,7 @@ final class Schedule {
     return schedule;
   }
 
-  /** Reads a method's annotations, whose placeholders {@code resolver} replaces. */
+  /** Reads a method's annotations, using {@code resolver} to replace placeholders. */
   Schedule(Method method, UnaryOperator<String> resolver) {
     for (var each :
         AnnotatedElementUtils.getMergedRepeatableAnnotations(
@@ -102,7 +108,7 @@ final class Schedule {
       try {
         add(each, resolver);
       } catch (RuntimeException e) {
-        // Spring refuses the same annotation next, and says which method has it.
+        // Spring will reject the same annotation next, with an error that names the method.
         add("unreadable", Part.periodic(Period.NONE, null));
       }
     }
@@ -165,7 +171,7 @@ final class Schedule {
     return !declared.isEmpty();
   }
 
-  /** Notes what the scheduler has got for one of the annotations. */
+  /** Records the times with which one of the annotations was actually scheduled. */
   void scheduled(Part part) {
     scheduled.add(part);
   }
@@ -178,7 +184,9 @@ final class Schedule {
     return (isScheduled() ? scheduled : declared).stream();
   }
 
-  /** Returns whether all instances with this schedule have the same due times. */
+  /**
+   * Returns whether all parts are cron expressions, whose due times are the same on all instances.
+   */
   boolean isCron() {
     return parts().allMatch(Part::isCron);
   }

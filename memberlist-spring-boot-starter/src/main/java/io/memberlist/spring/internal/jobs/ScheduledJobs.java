@@ -22,7 +22,9 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ReflectionUtils;
 
-/** The jobs that this instance has: the guarded methods for which {@code @Scheduled} is active. */
+/**
+ * This instance's jobs: the {@code @RunOnCoordinator} methods with an active {@code @Scheduled}.
+ */
 public final class ScheduledJobs {
 
   private record Job(
@@ -31,16 +33,16 @@ public final class ScheduledJobs {
   private final Map<String, Job> jobs = new ConcurrentHashMap<>();
   private final Set<String> switchedOff = ConcurrentHashMap.newKeySet();
 
-  /** The jobs whose tasks the scheduler has yet to get, in the order in which it will. */
+  /** The jobs that Spring has not scheduled yet, in the order in which it will. */
   private final List<Job> unscheduled = new ArrayList<>();
 
-  /** The proxy of each guarded bean that has a scheduled method, be that guarded or not. */
+  /** Maps each guarded bean that has any scheduled method to its proxy. */
   private final Map<Object, Object> proxies = new IdentityHashMap<>();
 
   private volatile @Nullable JobRunner runner;
   private volatile @Nullable ScheduledTaskRegistrar registrar;
 
-  /** Returns the name by which the instances know a method of a bean's class. */
+  /** Returns a method's cluster-wide job name: the annotation's name, or else "bean.method". */
   static String name(String beanName, Method method) {
     var annotation = AnnotatedElementUtils.findMergedAnnotation(method, RunOnCoordinator.class);
     return annotation == null || annotation.name().isBlank()
@@ -49,10 +51,10 @@ public final class ScheduledJobs {
   }
 
   /**
-   * Notes the jobs of a bean.
+   * Registers the jobs of a bean.
    *
    * @param resolver replaces the placeholders in annotations
-   * @throws IllegalStateException if another method has a job's name
+   * @throws IllegalStateException if another method has the same job name
    */
   public synchronized void add(
       String beanName, Object proxy, JobShapes shapes, UnaryOperator<String> resolver) {
@@ -102,7 +104,7 @@ public final class ScheduledJobs {
     return proxies.get(targetOf(bean));
   }
 
-  /** Hands over the jobs of a bean that is destroyed, which Spring no longer schedules. */
+  /** Unregisters the jobs of a destroyed bean, so that other instances can take them over. */
   public synchronized void remove(Object bean) {
     var target = targetOf(bean);
     proxies.remove(target);
@@ -115,7 +117,7 @@ public final class ScheduledJobs {
         });
   }
 
-  /** Tells the election of the jobs, now and whenever they change. */
+  /** Registers the current and future jobs with the runner's election. */
   public synchronized void announceWith(JobRunner runner) {
     if (this.runner == null) {
       this.runner = runner;
@@ -124,7 +126,7 @@ public final class ScheduledJobs {
     }
   }
 
-  /** Notes that Spring is about to schedule the jobs that exist by now. */
+  /** Records that Spring is about to schedule the existing jobs. */
   public void schedulerBegins() {
     var present = runner;
     if (present != null) {
@@ -132,12 +134,12 @@ public final class ScheduledJobs {
     }
   }
 
-  /** Sets what knows the registry in which Spring observes scheduled runs. */
+  /** Sets the registrar that supplies the observation registry for scheduled runs. */
   public void observeWith(ScheduledTaskRegistrar tasks) {
     registrar = tasks;
   }
 
-  /** Notes the times for which the scheduler has got a task. */
+  /** Records the times with which a task was actually scheduled. */
   synchronized void scheduled(Runnable task, Schedule.Part times) {
     unscheduled.stream()
         .filter(job -> isTaskOf(task, job.method, job.proxy))
@@ -146,7 +148,7 @@ public final class ScheduledJobs {
     unscheduled.removeIf(job -> job.schedule.isScheduled());
   }
 
-  /** Returns the bean and the method that a task calls, if it is that of a job. */
+  /** Returns the bean and method that a task calls, or empty if the task belongs to no job. */
   Optional<ScheduledMethodRunnable> callOf(Runnable task) {
     return jobs.values().stream()
         .filter(job -> isTaskOf(task, job.method, job.proxy))
@@ -155,8 +157,8 @@ public final class ScheduledJobs {
   }
 
   /**
-   * Spring's task tells of its method only in its text, as "Class.method". The class is the one
-   * that declares the method, or the proxy's for a reactive one.
+   * Returns whether a task calls the method. Spring reveals that only through {@code toString}, as
+   * "Class.method", with the declaring class or, for a reactive method, the proxy class.
    */
   static boolean isTaskOf(Runnable task, Method method, Object proxy) {
     var text = task.toString();
@@ -171,7 +173,10 @@ public final class ScheduledJobs {
     return text.equals(invocable.getDeclaringClass().getName() + suffix);
   }
 
-  /** Supplies a due time that the scheduler has not seen, if it has the job on such a schedule. */
+  /**
+   * Offers to make up a due time that the local scheduler never saw, if it matches the job's cron
+   * schedule here.
+   */
   public void fire(String name, Instant instant, CronScheduler scheduler) {
     var job = jobs.get(name);
     var present = runner;
@@ -183,7 +188,10 @@ public final class ScheduledJobs {
     }
   }
 
-  /** Returns a task like Spring's, whose own cannot be told apart for two beans of one class. */
+  /**
+   * Returns a task equivalent to Spring's. Spring's own tasks cannot be told apart for two beans of
+   * one class.
+   */
   private Runnable task(Job job) {
     return () -> {
       var method = AopUtils.selectInvocableMethod(job.method, job.proxy.getClass());

@@ -8,7 +8,7 @@ import org.springframework.boot.task.ThreadPoolTaskSchedulerBuilder;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
-/** Gives a run on another thread the {@link TaskDecorator} that Spring Boot gives a scheduler. */
+/** Applies the {@link TaskDecorator} of Spring Boot's scheduler to runs on other threads. */
 final class SchedulerDecorator implements TaskDecorator {
 
   private final @Nullable BeanFactory beans;
@@ -28,7 +28,8 @@ final class SchedulerDecorator implements TaskDecorator {
     try {
       return decorator.decorate(task);
     } catch (RuntimeException e) {
-      // One that fails outside a web request, say, would have let no scheduler accept the job.
+      // The scheduler cannot be using a decorator that fails here (for example, outside a web
+      // request), so skip it.
       JobGuard.log.info(
           "The job runs without the TaskDecorator, which cannot be its scheduler's because it"
               + " refuses a task from a background thread: {}",
@@ -38,8 +39,8 @@ final class SchedulerDecorator implements TaskDecorator {
   }
 
   /**
-   * Versions of Spring Boot choose differently among several decorators, and a scheduler does not
-   * tell which it has. Boot's builder is therefore asked to configure one that is never started.
+   * Finds the decorator by letting Spring Boot's builder configure a dummy scheduler. Boot versions
+   * choose differently among several decorators, and a scheduler does not expose its own.
    */
   private TaskDecorator find() {
     var given = new AtomicReference<TaskDecorator>(task -> task);

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the instances of an application by the starter's tags. Members that do not name their
- * application, such as nodes whose Delegate bean has metadata of its own, are taken for one
- * application and ranked by name.
+ * Identifies an application's instances by the starter's tags. Members without an application name,
+ * such as those whose {@code Delegate} bean supplies its own metadata, count as one application and
+ * are ranked by name.
  */
 public final class TaggedInstances implements Roster {
 
@@ -35,10 +35,12 @@ public final class TaggedInstances implements Roster {
   private volatile @Nullable String otherSpelling;
 
   /**
-   * Creates a roster that passes a corrected start of the local node to {@code correction}.
+   * Creates a roster.
    *
-   * @param formerlyBlank whether older versions announce a blank name with the local settings
-   * @param readinessIsTagged whether instances with the local settings announce their readiness
+   * @param correction receives the local node's corrected start time
+   * @param formerlyBlank whether older versions with this configuration announce a blank
+   *     application name
+   * @param readinessIsTagged whether instances with this configuration announce their readiness
    */
   public TaggedInstances(
       LongConsumer correction, BooleanSupplier formerlyBlank, BooleanSupplier readinessIsTagged) {
@@ -48,7 +50,8 @@ public final class TaggedInstances implements Roster {
   }
 
   /**
-   * Warns if the local node names no application, so that members that differ are taken for one.
+   * Warns if the local node has no application name, because all such members count as one
+   * application.
    */
   public static void warnIfUnnamed(Memberlist node) {
     var local = node.node(node.config().name()).orElse(null);
@@ -116,7 +119,10 @@ public final class TaggedInstances implements Roster {
     correction.accept(start);
   }
 
-  /** Returns the instance that an election would name, if the member list alone can tell. */
+  /**
+   * Predicts the coordinator from the member list alone. Returns empty if the node is not running,
+   * or the list is unsettled or too small.
+   */
   public Optional<String> oldest(Memberlist node, Duration settleTime, int minMembers) {
     if (node.status() != Memberlist.Status.RUNNING) {
       return Optional.empty();

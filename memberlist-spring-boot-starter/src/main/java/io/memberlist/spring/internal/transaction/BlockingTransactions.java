@@ -15,12 +15,14 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** Finds the transaction that is bound to the calling thread. */
 final class BlockingTransactions {
 
-  /** The thread's transactions that have no synchronization, innermost first. */
+  /**
+   * The thread's open transactions whose managers have synchronization disabled, innermost first.
+   */
   private static final ThreadLocal<@Nullable Deque<Open>> UNSYNCHRONIZED = new ThreadLocal<>();
 
   /**
-   * The tasks of the thread's transaction if it has many synchronizations. Spring copies and sorts
-   * them all to list them, and an import may register one for each row.
+   * Caches the current transaction's tasks if it has many synchronizations. Spring copies and sorts
+   * them on every lookup, and a bulk import may register one per row.
    */
   private static final ThreadLocal<@Nullable HeldTasks> FOUND = new ThreadLocal<>();
 
@@ -92,7 +94,10 @@ final class BlockingTransactions {
         .isPresent();
   }
 
-  /** The managers of JMS, Kafka and RabbitMQ switch synchronization off, but call listeners. */
+  /**
+   * Adds a listener to a manager that has synchronization disabled, as those of JMS, Kafka and
+   * RabbitMQ do.
+   */
   static void watch(AbstractPlatformTransactionManager manager) {
     if (manager.getTransactionSynchronization()
             == AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER
@@ -103,18 +108,24 @@ final class BlockingTransactions {
   }
 
   /**
-   * Releases the tasks in {@code afterCompletion}. By then a transaction-aware cache has evicted
-   * from a store that the receivers may share, which it does in {@code afterCommit}.
+   * Runs the held tasks in {@code afterCompletion}. That follows {@code afterCommit}, in which a
+   * transaction-aware cache evicts from a store that the receivers may also read.
    */
   private static final class Synchronization
       implements TransactionSynchronization, PriorityOrdered {
 
     private final HeldTasks tasks = new HeldTasks();
 
-    /** One that an {@code afterCommit} callback registers misses that call itself. */
+    /**
+     * Whether the commit has happened. Starts as true if this is registered from an {@code
+     * afterCommit} callback, which is too late to receive that call.
+     */
     private boolean committed = CallStack.isInAfterCommit(0);
 
-    /** What a transaction has published precedes what its after-commit listeners publish. */
+    /**
+     * Orders this first, so that the transaction's events precede those of its after-commit
+     * listeners.
+     */
     @Override
     public int getOrder() {
       return HIGHEST_PRECEDENCE;
@@ -123,7 +134,8 @@ final class BlockingTransactions {
     @Override
     public void suspend() {
       FOUND.remove();
-      // A callback may also have published through a method that joined its transaction.
+      // Also check the stack: an afterCommit callback may have registered this from within a
+      // transactional method, which leaves 'committed' false.
       if (committed || CallStack.isInAfterCommit(1)) {
         SUSPENDED.set(new SuspendedCommit(tasks, SUSPENDED.get()));
       }
@@ -137,7 +149,10 @@ final class BlockingTransactions {
       }
     }
 
-    /** JTA may call {@code afterCompletion} much later, and on another thread. */
+    /**
+     * Clears the thread-local now, because JTA may call {@code afterCompletion} much later and on
+     * another thread.
+     */
     @Override
     public void beforeCompletion() {
       FOUND.remove();
@@ -166,8 +181,8 @@ final class BlockingTransactions {
     @Override
     public void afterCompletion(int status) {
       FOUND.remove();
-      // A synchronization that is registered during the commit, as in JPA's flush, misses its
-      // start.
+      // Detect a failed commit even if this was registered too late for beforeCommit, as during
+      // JPA's flush.
       if (status == STATUS_ROLLED_BACK && isWithinCommit()) {
         tasks.beforeCommit();
       }
@@ -178,7 +193,11 @@ final class BlockingTransactions {
   private record Unsynchronized(AbstractPlatformTransactionManager manager)
       implements TransactionExecutionListener {
 
-    /** No listener is told of {@code NOT_SUPPORTED}. This question begins no transaction. */
+    /**
+     * Returns whether the transaction is suspended. Listeners are not told of {@code
+     * NOT_SUPPORTED}, so this asks the manager, using {@code SUPPORTS} to avoid beginning a
+     * transaction.
+     */
     boolean isSuspended() {
       var question = new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_SUPPORTS);
       question.setReadOnly(true);

@@ -2,7 +2,7 @@ package io.memberlist.spring.internal.transaction;
 
 import java.lang.StackWalker.StackFrame;
 
-/** Reads from the calling thread's stack what Spring does not tell a synchronization. */
+/** Inspects the call stack to detect {@code afterCommit} callbacks, which Spring has no API for. */
 final class CallStack {
 
   private CallStack() {}
@@ -10,7 +10,8 @@ final class CallStack {
   /**
    * Returns whether the caller is in an {@code afterCommit} callback.
    *
-   * @param boundaries how many transactional methods and templates may be in between
+   * @param boundaries how many transactional methods or templates may lie between the callback and
+   *     the caller
    */
   static boolean isInAfterCommit(int boundaries) {
     return StackWalker.getInstance()

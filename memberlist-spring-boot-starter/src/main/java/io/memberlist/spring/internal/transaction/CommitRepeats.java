@@ -28,9 +28,9 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /**
- * Sends an eviction again when a reactive transaction commits that was open when it was first sent.
- * A plain method call cannot tell which reactive transaction it belongs to, but an eviction may be
- * repeated, so all of them count. Works without spring-tx and Reactor. Thread-safe.
+ * Resends an eviction when a reactive transaction that was open at the time commits. A plain method
+ * call cannot identify its reactive transaction, but repeats are harmless, so every open one
+ * counts. Works without spring-tx and Reactor. Thread-safe.
  *
  * @param <T> an eviction; equal ones are repeated once
  */
@@ -42,7 +42,10 @@ public final class CommitRepeats<T> implements AutoCloseable {
   private static final long PAUSE_MILLIS = 50;
   private static final long NONE = Long.MAX_VALUE;
 
-  /** A commit in progress, and the number of the last eviction before its transaction began. */
+  /**
+   * A commit in progress. {@code begunAt} is the sequence number of the last eviction before its
+   * transaction began.
+   */
   private record Commit(long begunAt, BooleanSupplier completed) {}
 
   private final Consumer<T> sender;
@@ -50,18 +53,24 @@ public final class CommitRepeats<T> implements AutoCloseable {
   private final Consumer<T> onOverflow;
   private final Executor afterPause;
 
-  /** The number of each eviction, oldest first. */
+  /** The evictions that may need repeating, oldest first, with their sequence numbers. */
   private final Map<T, Long> remembered = new LinkedHashMap<>();
 
-  /** For the clear of each cache, the number of the last eviction that had to be forgotten. */
+  /**
+   * Maps each cache's clear to the sequence number of its last eviction dropped from {@code
+   * remembered}.
+   */
   private final Map<T, Long> forgotten = new HashMap<>();
 
-  /** Weak, because an application that calls a manager itself may never end a transaction. */
+  /**
+   * The sequence number at which each open transaction began. Weak, because an application may
+   * never end a transaction that it began manually.
+   */
   private final Map<Object, Long> open = new WeakHashMap<>();
 
   private final Map<Object, Commit> committing = new HashMap<>();
 
-  /** Weak, because an application may remove a manager, such as that of a tenant. */
+  /** Held weakly, because an application may discard a manager, such as a tenant's. */
   private final Set<Object> watchedManagers =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
@@ -76,8 +85,8 @@ public final class CommitRepeats<T> implements AutoCloseable {
    *
    * @param sender sends a repeat
    * @param clearOf returns the eviction that clears the whole cache of the given one
-   * @param onOverflow takes a clear when it first replaces evictions that a transaction would
-   *     repeat
+   * @param onOverflow receives a cache's clear when it first replaces evictions dropped for lack of
+   *     room
    */
   public CommitRepeats(Consumer<T> sender, UnaryOperator<T> clearOf, Consumer<T> onOverflow) {
     this(sender, clearOf, onOverflow, timer());
@@ -91,8 +100,10 @@ public final class CommitRepeats<T> implements AutoCloseable {
     this.afterPause = afterPause;
   }
 
-  /** Has a thread only while there are repeats, and so needs no shutdown. */
-  @SuppressWarnings("FutureReturnValueIgnored") // the task logs its failures
+  /**
+   * Returns an executor that delays each task. Its thread ends when idle, so it needs no shutdown.
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // The task logs its failures.
   private static Executor timer() {
     var timer =
         new ScheduledThreadPoolExecutor(
@@ -107,21 +118,21 @@ public final class CommitRepeats<T> implements AutoCloseable {
     return task -> timer.schedule(task, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Follows the transactions of a bean if it is a reactive manager. */
+  /** Tracks a bean's transactions if it is a reactive transaction manager. */
   public void watch(Object bean) {
     if (Transactions.PRESENT) {
       Listener.addTo(bean, this);
     }
   }
 
-  /** Follows the managers that no post-processor has seen, such as those of a parent context. */
+  /** Tracks the managers that no post-processor has seen, such as those of a parent context. */
   public void watchExisting(ListableBeanFactory beans) {
     if (Transactions.PRESENT) {
       Listener.addToExisting(beans, this);
     }
   }
 
-  /** Notes an eviction that the caller is sending. */
+  /** Records an eviction being sent, so that it is repeated if an open transaction commits. */
   public synchronized void remember(T eviction) {
     if (open.isEmpty()) {
       return;
@@ -134,7 +145,10 @@ public final class CommitRepeats<T> implements AutoCloseable {
     }
   }
 
-  /** A busy application forgets all the time, which matters only to a transaction that is older. */
+  /**
+   * Replaces an eviction with a clear of its cache. That is routine under load, so it warns only if
+   * an older transaction is affected.
+   */
   private void forget(T eviction, long at) {
     remembered.remove(eviction);
     var clear = clearOf.apply(eviction);
@@ -179,7 +193,9 @@ public final class CommitRepeats<T> implements AutoCloseable {
     forgetIfIdle();
   }
 
-  /** The first commit after a pause sends at once; those during the next pause share one batch. */
+  /**
+   * Sends a commit's repeats immediately, then pauses. Commits during the pause share one batch.
+   */
   private void committed(Object transaction) {
     List<T> batch;
     synchronized (this) {
@@ -208,7 +224,8 @@ public final class CommitRepeats<T> implements AutoCloseable {
       try {
         HandOff.to(afterPause, this::endPause);
       } catch (NoThreadException e) {
-        // The commit must not fail. Without a timer to end a pause, each commit sends at once.
+        // Do not fail the commit. Without a timer there are no pauses, so each commit sends
+        // immediately.
         scheduled = false;
         pausing = false;
       }
@@ -216,7 +233,8 @@ public final class CommitRepeats<T> implements AutoCloseable {
   }
 
   private List<T> takeBatch() {
-    // Spring tells no listener of a commit whose afterCommit callback has failed.
+    // Poll for completed commits, because Spring calls no listener if an afterCommit callback
+    // throws.
     for (var commits = committing.values().iterator(); commits.hasNext(); ) {
       var commit = commits.next();
       if (commit.completed.getAsBoolean()) {
@@ -259,7 +277,7 @@ public final class CommitRepeats<T> implements AutoCloseable {
     }
   }
 
-  /** A failure must not reach the transaction, which has committed. */
+  /** Sends a batch and only logs failures, because the transaction has already committed. */
   private void send(List<T> batch) {
     try {
       batch.forEach(sender);
@@ -268,7 +286,9 @@ public final class CommitRepeats<T> implements AutoCloseable {
     }
   }
 
-  /** Sends what is due, and leaves the managers, which may outlive this application. */
+  /**
+   * Sends pending repeats and unregisters from the managers, which may outlive this application.
+   */
   @Override
   public void close() {
     watchedManagers.forEach(manager -> new Listener(this).removeFrom(manager));
@@ -288,7 +308,10 @@ public final class CommitRepeats<T> implements AutoCloseable {
           .forEach(manager -> addTo(manager, repeats));
     }
 
-    /** Replaces the list of listeners, because transactions on other threads may be reading it. */
+    /**
+     * Adds the listener to a copy of the manager's list, because other threads may be iterating
+     * over it.
+     */
     static void addTo(Object bean, CommitRepeats<?> repeats) {
       if (bean instanceof ReactiveTransactionManager
           && bean instanceof ConfigurableTransactionManager manager) {
@@ -320,13 +343,16 @@ public final class CommitRepeats<T> implements AutoCloseable {
       repeats.committing(transaction, transaction::isCompleted);
     }
 
-    /** A commit that has failed may have reached the database all the same. */
+    /** Repeats evictions even after a failed commit, which may still have reached the database. */
     @Override
     public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
       repeats.committed(transaction);
     }
 
-    /** Spring also reports some failed commits as a rollback. */
+    /**
+     * Repeats evictions if a commit was attempted, because Spring reports some failed commits as
+     * rollbacks.
+     */
     @Override
     public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
       repeats.committed(transaction);

@@ -6,9 +6,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The call of a method whose annotations evict once it has returned. If the method also begins a
- * transaction, Spring may commit that first. The transaction's events then wait for the end of the
- * call, so that they follow the evictions. Those of other transactions within the call do not.
+ * A call of a method whose cache annotations evict after it returns. Spring may commit the method's
+ * own transaction first, so that transaction's events are held until the call ends, to follow the
+ * evictions. Events of other transactions within the call are not held.
  */
 public final class EvictingCall {
 
@@ -25,7 +25,7 @@ public final class EvictingCall {
   /**
    * Begins a call on this thread.
    *
-   * @param method its class and name, which is what Spring calls the transaction of a method
+   * @param method the qualified method name, which Spring also uses as the transaction's name
    */
   public static EvictingCall begin(String method) {
     var call = new EvictingCall(method);
@@ -33,7 +33,7 @@ public final class EvictingCall {
     return call;
   }
 
-  /** Runs a task that is due now, or holds it if a call has yet to evict after its commit. */
+  /** Runs a task now, or holds it until an enclosing call has performed its evictions. */
   static void runAfterEvictions(Runnable task) {
     for (var call = CURRENT.get(); call != null; call = call.outer) {
       if (call.held == null && call.isInOwnTransaction()) {

@@ -5,7 +5,10 @@ import io.memberlist.spring.internal.reactor.TransactionObserver;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
-/** The only class that uses memberlist-spring-boot-reactor, which an application may leave out. */
+/**
+ * Tracks reactive transactions. The only class that uses the optional
+ * memberlist-spring-boot-reactor.
+ */
 @SuppressWarnings("deprecation")
 final class HookedTransactions implements AutoCloseable {
 
@@ -15,7 +18,10 @@ final class HookedTransactions implements AutoCloseable {
     ReactorHooks.install(() -> new Observer(new HeldTasks()));
   }
 
-  /** Returns the tasks of the caller's innermost transaction, given those of its blocking one. */
+  /**
+   * Returns the tasks of the caller's reactive transaction if that is innermost, and otherwise
+   * {@code blocking}.
+   */
   static @Nullable HeldTasks innermost(@Nullable HeldTasks blocking) {
     return ReactorHooks.current(blocking != null) instanceof Observer reactive
         ? reactive.tasks

@@ -9,12 +9,15 @@ import org.springframework.transaction.reactive.TransactionSynchronization;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
-/** Holds tasks back until the transaction in a subscriber's context ends. Needs no hooks. */
+/** Holds tasks until the transaction in a subscriber's context ends. Needs no Reactor hooks. */
 public final class SubscriberTransactions {
 
   private SubscriberTransactions() {}
 
-  /** Like {@link Transactions#afterCommit}, which it calls if the context has no transaction. */
+  /**
+   * Like {@link Transactions#afterCommit}, for the context's transaction. Falls back to that method
+   * if there is none.
+   */
   public static void afterCommit(
       ContextView context, Runnable committed, Runnable inDoubt, Runnable commitFailed) {
     var tasks = Transactions.PRESENT ? Synchronization.tasksIn(context) : null;
@@ -34,7 +37,8 @@ public final class SubscriberTransactions {
         return null;
       }
       var transaction = context.get(TransactionContext.class);
-      // The operators of one transaction may run on several threads, and Spring's set has no lock.
+      // Spring's set is not thread-safe, and one transaction's operators may run on several
+      // threads.
       synchronized (transaction) {
         var all = transaction.getSynchronizations();
         if (all == null || !transaction.isActualTransactionActive()) {
@@ -51,7 +55,10 @@ public final class SubscriberTransactions {
       }
     }
 
-    /** What a transaction has published precedes what its after-commit listeners publish. */
+    /**
+     * Orders this first, so that the transaction's events precede those of its after-commit
+     * listeners.
+     */
     @Override
     public int getOrder() {
       return HIGHEST_PRECEDENCE;
@@ -62,7 +69,10 @@ public final class SubscriberTransactions {
       return Mono.fromRunnable(tasks::beforeCommit);
     }
 
-    /** Spring skips {@code afterCompletion} if another {@code afterCommit} fails. */
+    /**
+     * Runs the tasks now, because Spring skips {@code afterCompletion} if another {@code
+     * afterCommit} fails.
+     */
     @Override
     public Mono<Void> afterCommit() {
       return afterCompletion(STATUS_COMMITTED);

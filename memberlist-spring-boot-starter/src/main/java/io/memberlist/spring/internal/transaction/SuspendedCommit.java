@@ -9,20 +9,23 @@ import org.springframework.transaction.support.TransactionSynchronization;
  * A transaction that one of its own {@code afterCommit} callbacks has suspended. Its events are
  * still held, and those of the callback's transactions must not overtake them.
  *
- * @param outer the same for the transaction in whose callback this one runs
+ * @param outer the enclosing suspended transaction, if any
  */
 record SuspendedCommit(HeldTasks tasks, @Nullable SuspendedCommit outer) {
 
   /**
-   * Returns what queues a task behind the held ones. It then runs whatever their outcome: Spring
-   * also calls {@code afterCommit} in a JTA transaction that it has joined, which may yet fail.
+   * Returns an action that queues the task after the held ones. The task runs even if their
+   * transaction fails, as a joined JTA transaction still can after {@code afterCommit}.
    */
   Runnable behind(Runnable task) {
     var next = outer == null ? task : outer.behind(task);
     return () -> tasks.add(new Task(next, next, next, Kind.FOREIGN));
   }
 
-  /** Ends the transactions that Spring has failed to resume, and so will never complete. */
+  /**
+   * Ends this and all outer transactions with an unknown outcome. Spring failed to resume them, so
+   * it will never complete them.
+   */
   void abandon() {
     tasks.complete(TransactionSynchronization.STATUS_UNKNOWN);
     if (outer != null) {

@@ -19,7 +19,9 @@ public final class Transactions implements AutoCloseable {
 
   static final boolean PRESENT = isPresent("org.springframework.transaction.TransactionManager");
 
-  /** Whether Reactor has been hooked in this JVM, and so is on the class path. */
+  /**
+   * Whether Reactor hooks were ever installed in this JVM, which implies that Reactor is present.
+   */
   private static volatile boolean reactive;
 
   private final @Nullable Boolean hooks;
@@ -27,15 +29,15 @@ public final class Transactions implements AutoCloseable {
   private boolean hooksWanted;
   private @Nullable HookedTransactions hooked;
 
-  /** Creates an instance that hooks Reactor only where that is needed. */
+  /** Installs Reactor hooks only if they turn out to be needed. */
   public Transactions() {
     this(null);
   }
 
   /**
-   * Creates an instance that follows no manager yet.
+   * Creates a tracker that watches no manager yet.
    *
-   * @param hooks whether to hook Reactor, or null to do so only where that is needed
+   * @param hooks whether to install Reactor hooks, or null to do so only if needed
    */
   public Transactions(@Nullable Boolean hooks) {
     this.hooks = hooks;
@@ -54,8 +56,8 @@ public final class Transactions implements AutoCloseable {
   }
 
   /**
-   * Runs a task now or, within a transaction, at its end if it may have committed. In a blocking
-   * one, it precedes the tasks of {@link #afterCommit}.
+   * Runs a task now or, within a transaction, at its end unless it was certainly rolled back. In a
+   * blocking transaction, it precedes the tasks of {@link #afterCommit}.
    */
   public static void unlessRolledBack(Runnable task) {
     hold(new Task(task, task, task, Kind.EVICTION));
@@ -84,10 +86,10 @@ public final class Transactions implements AutoCloseable {
   }
 
   /**
-   * Follows the transactions of those managers that bind nothing to the thread.
+   * Starts tracking the transactions that Spring's thread-bound synchronization does not cover.
    *
-   * @param needed whether the application publishes with a plain method call; asked only if it may
-   *     have reactive transactions, which such a call finds only through hooks in Reactor
+   * @param needed whether the application publishes through plain method calls, which need Reactor
+   *     hooks to find a reactive transaction; evaluated only if it may have such transactions
    */
   public synchronized void watch(ConfigurableListableBeanFactory beans, BooleanSupplier needed) {
     if (!PRESENT) {
@@ -104,8 +106,8 @@ public final class Transactions implements AutoCloseable {
   }
 
   /**
-   * Does the part of {@link #watch} that must precede the building of a pipeline. It creates no
-   * bean, so it may be called while others are being created.
+   * Installs the Reactor hooks if needed, which must happen before pipelines are built. Creates no
+   * bean, so it is safe during bean creation.
    */
   public synchronized void hookReactor(
       ConfigurableListableBeanFactory beans, BooleanSupplier needed) {
@@ -148,7 +150,10 @@ public final class Transactions implements AutoCloseable {
   /** Loaded only if spring-tx is present. */
   private static final class Managers implements BeanPostProcessor {
 
-    /** With these libraries, an application may make a reactive manager that is no bean. */
+    /**
+     * Libraries with which an application may create a reactive transaction manager that is not a
+     * bean.
+     */
     private static final List<String> REACTIVE_LIBRARIES =
         List.of(
             "org.springframework.r2dbc.connection.R2dbcTransactionManager",

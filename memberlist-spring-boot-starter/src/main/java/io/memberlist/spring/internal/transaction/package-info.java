@@ -2,7 +2,7 @@
  * Finds the caller's transaction, blocking or reactive, and holds tasks back until it ends.
  *
  * <p>After the commit, a blocking transaction sends its evictions before its events. {@code
- * EvictingCall} keeps the events back until the method's annotations have evicted.
+ * EvictingCall} delays the events until the method's annotations have evicted.
  *
  * <p>In reactive code, {@code SubscriberTransactions} serves {@code ReactiveClusterEventPublisher},
  * and {@code CommitRepeats} repeats evictions. {@code HookedTransactions} is the only class that
