@@ -6,7 +6,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.util.ClassUtils;
 
-/** Asks the actuator for the health of a group, on each line of Spring Boot. */
+/** Asks the actuator for the status of a health group, on Spring Boot 3 or 4. */
 public final class HealthGroups {
 
   private static final boolean BOOT_4 =

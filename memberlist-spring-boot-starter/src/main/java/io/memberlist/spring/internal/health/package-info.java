@@ -1,4 +1,4 @@
-/** Health, in terms that Spring Boot 3.5 and 4 have in common. */
+/** Health checks that work with both Spring Boot 3.5 and 4. */
 @NullMarked
 package io.memberlist.spring.internal.health;
 

@@ -6,9 +6,9 @@ import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A rebuilt mapper that uses the settings of its original. {@code rebuild()} alone has only those
- * of a builder's first {@code build()}, and would lose a later one, such as a mix-in that hides a
- * field. The class is not final, so that Spring can proxy it like the original.
+ * A rebuilt mapper that uses its original's configuration. {@code rebuild()} alone restores only
+ * the settings at the builder's first {@code build()}, and would lose later ones, such as a mix-in
+ * that hides a field. Not final, so that Spring can proxy it.
  */
 class MapperCopy extends JsonMapper {
 
@@ -31,7 +31,10 @@ class MapperCopy extends JsonMapper {
     return original.deserializationConfig();
   }
 
-  /** {@code convertValue} and {@code updateValue} ask this instead of the configuration. */
+  /**
+   * Delegates too, because {@code convertValue} and {@code updateValue} call this instead of
+   * reading the configuration.
+   */
   @Override
   public boolean isEnabled(DeserializationFeature feature) {
     return original.isEnabled(feature);

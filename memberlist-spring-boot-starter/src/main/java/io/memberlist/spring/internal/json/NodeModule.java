@@ -24,9 +24,9 @@ import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.impl.UnknownSerializer;
 
 /**
- * Lets Jackson 3 write and read a {@link Node} as {@link NodeJson}. Annotations on that class would
- * override the mix-ins of applications, so this changes only what Jackson has found, whatever the
- * order of modules. {@code Jackson2NodeModule} is its twin.
+ * Lets Jackson 3 write and read a {@link Node} as {@link NodeJson}. Annotations on {@code Node}
+ * would override applications' mix-ins, so this module modifies the serialisers that Jackson has
+ * found, whatever the order of modules. {@code Jackson2NodeModule} does the same for Jackson 2.
  */
 public final class NodeModule extends SimpleModule {
   private static final long serialVersionUID = 1L;
@@ -38,7 +38,10 @@ public final class NodeModule extends SimpleModule {
     setDeserializerModifier(new BeforeConstructor());
   }
 
-  /** A mapper that finds anything to write, be it by a serializer or a mix-in, keeps its form. */
+  /**
+   * Supplies a serialiser only if Jackson found none, so that custom serialisers and mix-ins still
+   * win.
+   */
   private static final class WhereUnknown extends ValueSerializerModifier {
     private static final long serialVersionUID = 1L;
 
@@ -107,7 +110,10 @@ public final class NodeModule extends SimpleModule {
     }
   }
 
-  /** Leaves other forms to the constructor, which reads what a mapper has taken from the fields. */
+  /**
+   * Reads the {@link NodeJson} format, and leaves any other JSON to Jackson's constructor-based
+   * deserialiser.
+   */
   private static final class NodeDeserializer extends DelegatingDeserializer {
 
     NodeDeserializer(ValueDeserializer<?> byConstructor) {

@@ -18,14 +18,17 @@ import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.core.env.Environment;
 
 /**
- * The settings that should be alike on all instances, in a form that does not depend on how they
- * were written. Only what is named here or by a feature is reported, so no secret can be.
+ * Collects the settings that should match on all instances, in normalised form. Only settings
+ * listed here or by a feature are reported, so no secret can leak.
  */
 final class ComparedSettings {
 
   private static final String PREFIX = "memberlist.";
 
-  /** A longer value would lose its end on the way, and with it perhaps the difference. */
+  /**
+   * Longer values are shortened and given a hash, because truncation in transit could hide a
+   * difference.
+   */
   private static final int MAX_LENGTH = 280;
 
   private static final List<String> OF_THE_NODE =
@@ -44,7 +47,7 @@ final class ComparedSettings {
           "gossipVerifyIncoming",
           "gossipVerifyOutgoing");
 
-  /** The switches of features, with their defaults. */
+  /** The properties that enable features, with their defaults. */
   private static final Map<String, Boolean> SWITCHES =
       Map.of(
           "cache-eviction.enabled", false,

@@ -18,25 +18,30 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells which of the members that this node misses have been replaced. Thread-safe.
+ * Tracks which failed members have been replaced. Thread-safe.
  *
- * <p>A newcomer replaces one failed member of its own application, which had stopped answering
- * before the newcomer joined. That holds even after the newcomer has gone. A member that returns
- * under a name that this node knows is no newcomer, because it only takes its own place again.
+ * <p>A new member replaces one failed member of the same application that stopped answering before
+ * it joined. The replacement stands even if the new member later goes away. A member that returns
+ * under a known name is not new.
  */
 final class FailedMembers {
 
-  /** A former member that returns after so many others have gone is taken for a newcomer. */
+  /**
+   * How many names of former members are remembered. A member whose name was dropped counts as new.
+   */
   private static final int FORMER_NAMES = 1024;
 
   /**
    * A member that failed and has neither returned nor been forgotten.
    *
-   * @param replacedBy the name of the newcomer; null if there has been none
+   * @param replacedBy the name of the member that replaced it, or null
    */
   record Failure(Node member, @Nullable String replacedBy) {}
 
-  /** A member is absent from its suspicion on, since a platform may replace it before it fails. */
+  /**
+   * A member's absence. It starts at suspicion, since a platform may replace a member before it is
+   * declared dead.
+   */
   private record Absence(Instant since, @Nullable Node replacement) {
 
     boolean awaits(Node newcomer) {
@@ -49,14 +54,14 @@ final class FailedMembers {
   private final Set<String> formerNames = new LinkedHashSet<>();
   private Set<String> names = Set.of();
 
-  /** Those who have replaced nobody yet and still may, each as it was when it joined. */
+  /** The new members that may still replace a failed one, as they were when they joined. */
   private final List<Node> newcomers = new ArrayList<>();
 
   FailedMembers(Memberlist node) {
     this.node = node;
   }
 
-  /** Takes note of the members as they are now, and returns the failures, the oldest first. */
+  /** Updates the state from the member list, and returns the failures, oldest first. */
   synchronized List<Failure> update() {
     var members = node.members();
     noteNewcomers(members);
@@ -92,7 +97,8 @@ final class FailedMembers {
       } else {
         var ended = absences.remove(member.name());
         if (ended != null && ended.replacement() != null) {
-          newcomers.add(ended.replacement()); // It must have come for another one.
+          // The member is back, so its replacement may replace another.
+          newcomers.add(ended.replacement());
         }
       }
     }

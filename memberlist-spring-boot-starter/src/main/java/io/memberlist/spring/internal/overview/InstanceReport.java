@@ -10,14 +10,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one instance says about itself.
+ * The state that one instance reports about itself.
  *
- * @param version the application's; null without build information
+ * @param version the application's version; null without build information
  * @param library the version of this library
  * @param events null if the instance receives no cluster events
- * @param jobs those that wait, run or have failed first
- * @param caches the most recently cleared first
- * @param owners of the key that was asked for; empty if the instance does not use ownership
+ * @param jobs the jobs, with waiting, running and failed ones first
+ * @param caches the shared caches, most recently cleared first
+ * @param owners the owners of the requested key; empty if the instance does not use ownership
  * @param truncated whether entries were left out to bound the size
  */
 record InstanceReport(
@@ -31,18 +31,18 @@ record InstanceReport(
     List<Owner> owners,
     boolean truncated) {
 
-  /** A problem, whose code is text because a newer version may have further ones. */
+  /** A reported problem. Its code is a string, because newer versions may add codes. */
   record Trouble(String code, String text, Instant since) {}
 
   /**
    * The owner of a key, or of its shard.
    *
-   * @param shards the name of the shards; null for the key itself
+   * @param shards the name of the shard set; null for the key itself
    * @param instance null if no instance is ready
    */
   record Owner(@Nullable String shards, int shard, @Nullable String instance) {}
 
-  /** Returns a report with at most so many entries of each kind. */
+  /** Returns a copy marked as truncated, with at most {@code entries} of each kind. */
   InstanceReport limitedTo(int entries) {
     var fewer = new TreeMap<String, String>();
     settings.keySet().stream().limit(entries).forEach(name -> fewer.put(name, settings.get(name)));

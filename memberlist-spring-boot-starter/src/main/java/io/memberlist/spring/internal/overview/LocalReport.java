@@ -112,7 +112,10 @@ final class LocalReport {
     return problems.stream().map(LocalReport::trouble).toList();
   }
 
-  /** The text of a fatal error quotes the exception's message, which may hold anything. */
+  /**
+   * Converts a problem for the report. Replaces a fatal error's text, which quotes a possibly
+   * sensitive exception message.
+   */
   private static Trouble trouble(Problem problem) {
     var text =
         problem.code() == Problem.Code.ENDED

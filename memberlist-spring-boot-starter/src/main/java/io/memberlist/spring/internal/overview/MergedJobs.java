@@ -18,16 +18,19 @@ import org.jspecify.annotations.Nullable;
 /** Merges what the instances know of each job. */
 final class MergedJobs {
 
-  /** One instance that knows who has a job outweighs all that do not. */
+  /**
+   * The origins in order of precedence: a report that names who schedules a job wins over those
+   * that do not.
+   */
   private static final List<Origin> BEST_KNOWN_FIRST =
       List.of(Origin.RUNNING_INSTANCE, Origin.FAILED_INSTANCE, Origin.REMOVED, Origin.RUN_ONCE);
 
-  /** A run that began within this time after a due time is taken for the run that was due. */
+  /** A run that began within this time after a due time is assumed to belong to it. */
   private static final Duration SAME_RUN = Duration.ofSeconds(5);
 
   private MergedJobs() {}
 
-  /** Returns one status for each job, by name. */
+  /** Returns one merged status per job, sorted by name. */
   static List<JobStatus> of(Map<String, InstanceReport> reports) {
     var accounts = new TreeMap<String, List<JobStatus>>();
     reports.forEach(
@@ -40,7 +43,10 @@ final class MergedJobs {
     return accounts.values().stream().map(MergedJobs::merge).toList();
   }
 
-  /** The instance that has the job comes first, and knows best except for the runs of others. */
+  /**
+   * Merges the reports of one job. The assigned instance's report comes first and takes precedence,
+   * but runs are taken from all.
+   */
   private static JobStatus merge(List<JobStatus> accounts) {
     var runs =
         Stream.concat(all(accounts, JobStatus::lastRun), all(accounts, JobStatus::lastFailure))
@@ -67,12 +73,15 @@ final class MergedJobs {
         waiting.map(JobStatus::blockedBy).orElse(null));
   }
 
-  /** Of a lost run only the due time is known, so any run that has ended later supersedes it. */
+  /** Returns whether no run has ended since the lost run's due time, the only time known for it. */
   private static boolean isLast(Run lost, List<Run> runs) {
     return endedAfter(lost, runs).findAny().isEmpty();
   }
 
-  /** An instance that was only cut off knows the outcome of a run that the others take for lost. */
+  /**
+   * Returns whether a run reported as lost has a known outcome, as when its instance was only
+   * partitioned.
+   */
   private static boolean hasOutcome(Run run, List<Run> runs) {
     return run.lost()
         && endedAfter(run, runs)

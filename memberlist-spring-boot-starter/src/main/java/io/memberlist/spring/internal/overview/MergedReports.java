@@ -32,7 +32,7 @@ final class MergedReports {
   /**
    * Merges the replies with what this instance has seen of the members.
    *
-   * @param isInstance tells the instances of this application from other members
+   * @param isInstance tests whether a member is an instance of this application
    */
   MergedReports(
       Map<String, Reply> replies,
@@ -41,7 +41,7 @@ final class MergedReports {
     this.replies = new TreeMap<>(replies);
     this.failures = failures;
     this.isInstance = isInstance;
-    // An instance may have failed while it was being asked, which explains its silence.
+    // Drop the replies of failed members, so that they are not also reported as silent.
     failures.forEach(failure -> this.replies.remove(failure.member().name()));
     this.replies.forEach(
         (name, reply) -> {
@@ -67,7 +67,7 @@ final class MergedReports {
         .toList();
   }
 
-  /** Returns the failed members that are history. */
+  /** Returns the failed members that have been replaced. */
   List<Map<String, Object>> replaced() {
     return failures.stream()
         .filter(failure -> failure.replacedBy() != null)
@@ -192,7 +192,10 @@ final class MergedReports {
     return reports.values().stream().anyMatch(report -> !report.owners().isEmpty());
   }
 
-  /** Returns the owner of a key and of its shards, as the first instance that knows says. */
+  /**
+   * Returns the owners of a key and of its shards, according to the first instance that uses
+   * ownership.
+   */
   Map<String, Object> owners(String key) {
     var fields = Fields.of("key", key);
     var knowing = reports.entrySet().stream().filter(each -> !each.getValue().owners().isEmpty());

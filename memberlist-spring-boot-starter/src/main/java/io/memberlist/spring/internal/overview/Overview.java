@@ -48,19 +48,19 @@ public final class Overview
   private final String nameAtStart;
 
   /**
-   * Whether the events have named no other member so far. Until then no background thread calls the
-   * node, because that would corrupt the stubbing of a node that a test has wrapped in a spy.
+   * True until an event names another member. Meanwhile no background thread calls the node,
+   * because that would corrupt the stubbing of a test's spy.
    */
   private volatile boolean knownToBeAlone;
 
-  /** The question that is under way, whose answer all who look meanwhile share. */
+  /** The latest query of all instances. Concurrent callers share its result. */
   private @Nullable CompletableFuture<Map<String, Object>> current;
 
   /**
    * Opens the channel on which this instance answers.
    *
    * @param ownership empty unless this instance takes a share of the keys
-   * @param unsharedCaches names the local caches whose changes stay on this instance
+   * @param unsharedCaches supplies the local caches whose evictions are not shared
    */
   public Overview(
       Memberlist memberlist,
@@ -84,7 +84,8 @@ public final class Overview
     try {
       return ReportChannel.open(node, new ThisInstance());
     } catch (UnsupportedOperationException | IllegalStateException e) {
-      return null; // The application's own node has no channels, or serves another context too.
+      // The application-supplied node has no channels, or another context has opened this one.
+      return null;
     }
   }
 
@@ -106,7 +107,7 @@ public final class Overview
   /**
    * Asks all instances, and completes within two seconds.
    *
-   * @throws RejectedExecutionException if too many questions are open
+   * @throws RejectedExecutionException if too many queries are pending
    */
   public synchronized CompletableFuture<Map<String, Object>> instances() {
     if (current == null || current.isDone() || node.status() == Memberlist.Status.STOPPED) {
@@ -137,7 +138,7 @@ public final class Overview
    * others.
    *
    * @throws IllegalArgumentException if the key is empty or too long
-   * @throws RejectedExecutionException if too many questions are open
+   * @throws RejectedExecutionException if too many queries are pending
    */
   public CompletableFuture<Map<String, Object>> owner(String key) {
     if (key.isEmpty() || key.length() > MAX_KEY_LENGTH) {
@@ -149,9 +150,13 @@ public final class Overview
     return ask(others, key).thenApply(merged -> merged.owners(key));
   }
 
-  /** Returns what this application still does per instance; empty until there is a second one. */
+  /**
+   * Returns advice on what the application still does per instance. Empty until a second instance
+   * appears.
+   */
   public List<Map<String, Object>> advice() {
-    node.members().forEach(this::adviseIfSecondInstance); // Membership events may be switched off.
+    // Check the members here too, because membership events may be disabled.
+    node.members().forEach(this::adviseIfSecondInstance);
     return advice.items().stream()
         .map(
             item ->
@@ -164,12 +169,12 @@ public final class Overview
         .toList();
   }
 
-  /** Returns the advice's closing line on what it cannot see, which is no finding; null if none. */
+  /** Returns the advice's closing note on what it cannot detect, or null if there is none. */
   public @Nullable String adviceUnseen() {
     return advice.unseen().orElse(null);
   }
 
-  /** Tells the advice that the servlet container has created an HTTP session. */
+  /** Records, for the advice, that the servlet container has created an HTTP session. */
   public void servletSessionCreated() {
     advice.servletSessionCreated();
   }
@@ -192,7 +197,7 @@ public final class Overview
         });
   }
 
-  /** Returns why the others cannot be asked, or null if they can. */
+  /** Returns why the other instances cannot be queried, or null if they can. */
   private @Nullable String whyAlone() {
     if (channel == null || node.status() == Memberlist.Status.STOPPED) {
       var reason = channel == null ? "has no channel for asking" : "is not running";
@@ -202,7 +207,10 @@ public final class Overview
     return distrust == null ? null : "Only this instance is shown. Otherwise " + distrust + ".";
   }
 
-  /** Keys can change while the node runs, so this is asked for each question. */
+  /**
+   * Returns why other members cannot be trusted, or null. Checked per query, because encryption
+   * keys can change.
+   */
   private @Nullable String distrust() {
     try {
       KeyRequirement.check(node, context, "read the jobs and settings of all instances");
@@ -212,13 +220,13 @@ public final class Overview
     }
   }
 
-  /** A node that is stopped has no clock. */
+  /** Returns the node's time, or the system time if the node is stopped or has no channel. */
   private Instant now() {
     var now = channel == null ? Instant.EPOCH : channel.now();
     return now.equals(Instant.EPOCH) ? Instant.now() : now;
   }
 
-  /** It is read anew each time, because a join replaces a name that is taken. */
+  /** Returns the node's name. Not cached, because a join renames the node if its name is taken. */
   private String name() {
     return node.config().name();
   }

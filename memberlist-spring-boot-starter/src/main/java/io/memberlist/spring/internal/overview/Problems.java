@@ -25,17 +25,23 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what is a problem, for the page, the endpoint and the command line alike. Each cause
- * counts once. Versions and settings that differ are no problem, and neither is the advice.
+ * Decides what counts as a problem for the live page, the endpoint and the command line. Each cause
+ * counts once. Differing versions or settings do not count, nor does advice.
  */
 final class Problems {
 
-  /** An instance is behind once an event has waited this long, as in its own health. */
+  /**
+   * An instance counts as behind once an event has waited this long. Its health check uses the same
+   * limit.
+   */
   private static final Duration BEHIND = Duration.ofSeconds(10);
 
   private static final Duration LATE = Duration.ofSeconds(30);
 
-  /** A name of {@code runOnce} may never be used again, so no success would end its failure. */
+  /**
+   * How long a {@code runOnce} failure is reported. The name may never run again, so no success
+   * would clear it.
+   */
   private static final Duration RUN_ONCE_FAILURE = Duration.ofDays(1);
 
   private static final int JOBS_IN_A_SENTENCE = 5;
@@ -46,7 +52,7 @@ final class Problems {
   private static final Set<String> BACKLOG =
       Set.of(Code.FALLING_BEHIND.name(), Code.QUEUE_FILLING.name());
 
-  /** Jobs that wait for the same scheduler have one cause. */
+  /** Groups late jobs by instance and blocking job, so that each group is one problem. */
   private record Wait(@Nullable String instance, @Nullable String blockedBy) {}
 
   private final Instant now;
@@ -54,10 +60,10 @@ final class Problems {
   private final List<Fields> found = new ArrayList<>();
 
   /**
-   * Begins an empty list. The two clocks differ after the machine has slept, and in virtual time.
+   * Creates an empty list. The two clocks differ after a system sleep and in virtual time.
    *
-   * @param now on the node's clock, which dates the runs
-   * @param schedulerTime on the system's clock, by which jobs are due
+   * @param now the node's time, which is used for run timestamps
+   * @param schedulerTime the system time, which is used for due times
    */
   Problems(Instant now, Instant schedulerTime) {
     this.now = now;
@@ -183,7 +189,10 @@ final class Problems {
     return troubles;
   }
 
-  /** A call that does not return and the backlog behind it are one cause. */
+  /**
+   * Groups problems by cause: a blocked callback or stalled protocol is combined with the resulting
+   * backlog.
+   */
   private static List<List<Trouble>> byCause(List<Trouble> troubles) {
     var together = new ArrayList<Trouble>();
     var stuck = troubles.stream().filter(each -> STUCK.contains(each.code())).findFirst();

@@ -3,7 +3,7 @@ package io.memberlist.spring.internal.overview;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How asking one instance has ended.
+ * The result of querying one instance.
  *
  * @param report null unless the outcome is {@link Outcome#ANSWERED}
  */
@@ -13,11 +13,14 @@ record Reply(Outcome outcome, @Nullable InstanceReport report) {
     ANSWERED,
     /** No answer has come in time. */
     SILENT,
-    /** The instance runs a version that cannot be asked. */
+    /** The instance runs a version that does not support the query. */
     TOO_OLD,
-    /** The instance has no key, and does not trust its network. */
+    /**
+     * The instance refused to answer, because it accepts unencrypted messages and does not trust
+     * its network.
+     */
     REFUSED,
-    /** The instance could not write its report, or this one could not read it. */
+    /** The instance could not encode its report, or the local instance could not decode it. */
     UNREADABLE
   }
 

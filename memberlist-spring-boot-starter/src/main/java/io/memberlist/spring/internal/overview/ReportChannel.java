@@ -24,19 +24,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks other instances for their reports, and answers them. It sends nothing and has no timer while
- * nobody asks. A message is its type, the number of the question and a body.
+ * Requests reports from other instances, and answers their requests. It uses no traffic or timers
+ * while idle. A message consists of a type, a request ID and a body.
  */
 final class ReportChannel implements ChannelHandler, NodeWatcher {
 
   static final String NAME = "memberlist.overview";
 
-  /** Leaves half a second of the two within which an operator gets the answer. */
+  /**
+   * How long to wait for replies. This leaves half a second of the two promised to the operator.
+   */
   static final Duration TIMEOUT = Duration.ofMillis(1500);
 
   static final int MAX_OPEN = 16;
 
-  /** The body is the key whose owner is wanted, or empty. */
+  /** The message type of a request. Its body is the key whose owner is wanted, or empty. */
   private static final byte QUESTION = 1;
 
   private static final byte REPORT = 2;
@@ -50,7 +52,7 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
     /** Returns the bytes of the report, or null to refuse. */
     byte @Nullable [] answer(String key);
 
-    /** Says that the members have changed, even if membership events are switched off. */
+    /** Called when the member list changes, even if membership events are disabled. */
     default void membersChanged() {}
   }
 
@@ -83,7 +85,7 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
   /**
    * Returns a reply for each of the members, within {@link #TIMEOUT}.
    *
-   * @throws RejectedExecutionException if too many questions are open
+   * @throws RejectedExecutionException if too many requests are pending
    */
   synchronized CompletableFuture<Map<String, Reply>> ask(Collection<String> members, String key) {
     if (open.size() >= MAX_OPEN) {
@@ -129,7 +131,7 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
       case QUESTION -> answer(sender, id(message), new String(body, UTF_8));
       case REPORT -> replied(sender, id(message), () -> Reply.of(body));
       case REFUSAL -> replied(sender, id(message), () -> Reply.without(Outcome.REFUSED));
-      default -> {} // a message of a later version
+      default -> {} // Ignore message types of later versions.
     }
   }
 
@@ -139,7 +141,7 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
       channel.send(
           asker, report == null ? message(REFUSAL, id, new byte[0]) : message(REPORT, id, report));
     } catch (IllegalStateException stopped) {
-      // The asker shows this instance as silent.
+      // The node has stopped, so the requester will show this instance as silent.
     }
   }
 
@@ -162,7 +164,10 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
     }
   }
 
-  /** A question that is lost with its sender is missed by nobody. */
+  /**
+   * Returns false, so that the failure of a member never heard on this channel is not reported as
+   * message loss. If its request was lost, nobody awaits the answer.
+   */
   @Override
   public boolean maySend(Node member) {
     return false;
@@ -178,7 +183,7 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
     return channel.now();
   }
 
-  /** A node that has failed has dropped the timers of the open questions. */
+  /** Ends pending requests after a restart, because a node that failed has dropped their timers. */
   @Override
   public void started() {
     if (startedBefore) {

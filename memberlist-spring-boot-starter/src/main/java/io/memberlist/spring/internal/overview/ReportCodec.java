@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * Converts a report to bytes and back. Later versions may append fields, which a reader ignores.
  * Both directions escape and shorten every text.
  *
- * <p>The first version ends after the flag {@code truncated}. The details of jobs follow it, each
- * with the position of its job, unless no job has any.
+ * <p>The original format ends after the {@code truncated} flag. An optional section with job
+ * details follows, each entry prefixed with its job's index.
  */
 final class ReportCodec {
 
@@ -37,7 +37,7 @@ final class ReportCodec {
 
   private static final int ENTRIES_OF_A_LARGE_REPORT = 512;
 
-  /** The byte that introduces the details of jobs. */
+  /** The marker byte that starts the job details section. */
   private static final int JOB_DETAILS = 'J';
 
   private interface Writer<T> {
@@ -50,7 +50,10 @@ final class ReportCodec {
 
   private ReportCodec() {}
 
-  /** Returns at most {@link #MAX_BYTES}, leaving out the last entries of each list if need be. */
+  /**
+   * Encodes a report in at most {@link #MAX_BYTES}, dropping the last entries of each list if
+   * necessary.
+   */
   static byte[] encode(InstanceReport report) {
     var bytes = write(report);
     for (int entries = ENTRIES_OF_A_LARGE_REPORT; bytes.length > MAX_BYTES; entries /= 2) {
@@ -65,7 +68,7 @@ final class ReportCodec {
     return report != null && report.truncated();
   }
 
-  /** Returns the report, or null if the bytes are none. */
+  /** Decodes a report, or returns null if the bytes are malformed or too many. */
   static @Nullable InstanceReport decode(byte[] bytes) {
     if (bytes.length > MAX_BYTES) {
       return null;
@@ -127,7 +130,10 @@ final class ReportCodec {
     optional(out, withoutDetails(job).lastRun(), ReportCodec::run);
   }
 
-  /** Returns what the first version can say. It would take a lost run for a success. */
+  /**
+   * Reduces a job to the fields of the original format. Omits a lost run, which older readers would
+   * show as a success.
+   */
   private static JobStatus withoutDetails(JobStatus job) {
     var run = job.lastRun() == null || job.lastRun().lost() ? null : job.lastRun();
     return new JobStatus(job.name(), job.schedule(), job.instance(), run);
@@ -182,7 +188,7 @@ final class ReportCodec {
     }
   }
 
-  /** A later version may have further origins. */
+  /** Parses an origin, falling back to {@code otherwise} for one added by a later version. */
   private static Origin origin(String name, Origin otherwise) {
     return Stream.of(Origin.values())
         .filter(origin -> origin.name().equals(name))

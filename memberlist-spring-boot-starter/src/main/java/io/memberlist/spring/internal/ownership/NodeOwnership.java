@@ -22,8 +22,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /**
- * The one ownership of the application's node. The load balancer only looks up owners in it, so the
- * instance takes a share of the keys no earlier than {@link #takePart}.
+ * Holds the node's single {@link Ownership}. This instance owns no keys until {@link #takePart} is
+ * called, because the load balancer only needs to look up owners.
  */
 public final class NodeOwnership implements NodeUser, AutoCloseable {
 
@@ -60,7 +60,7 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
             .build();
   }
 
-  /** Returns the bean if the application takes a share of the keys, without creating it. */
+  /** Returns the bean, without creating it, if {@link #takePart} has been called. */
   public static Optional<NodeOwnership> ifTakingPart(SingletonBeanRegistry beans) {
     return beans.containsSingleton(BEAN_NAME)
             && beans.getSingleton(BEAN_NAME) instanceof NodeOwnership bean
@@ -78,7 +78,10 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
                 ApplicationInstances.mayRun(name, other) || isRenamedAlike(name, member, other));
   }
 
-  /** A refresh can change the tags of running instances, which keep their application. */
+  /**
+   * Returns whether a member matches this instance's current application tag. A refresh can change
+   * that tag, but the instances still belong together.
+   */
   private boolean isRenamedAlike(String name, Memberlist local, Node member) {
     return name.equalsIgnoreCase(application)
         && local
@@ -107,7 +110,7 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
         ownership, node, () -> following.isWilling() && instance.isAlone(node));
   }
 
-  /** Returns the owners of any application, without making this instance take part. */
+  /** Returns the key owners of any application, without making this instance own keys. */
   public Owners ownersOf(String name) {
     return ownership.of(name);
   }

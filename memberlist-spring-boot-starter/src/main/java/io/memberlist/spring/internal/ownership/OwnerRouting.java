@@ -19,8 +19,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Offers the load balancer only the owner of a request header's value. If the owner cannot be
- * called, it offers the instance that would take the key over.
+ * Routes a request to the instance that owns the key in a request header. If the owner cannot be
+ * called, offers the instance that would take the key over.
  */
 public final class OwnerRouting extends DelegatingServiceInstanceListSupplier {
 
@@ -32,7 +32,7 @@ public final class OwnerRouting extends DelegatingServiceInstanceListSupplier {
   private volatile boolean waited;
 
   /**
-   * Wraps a supplier, which still serves calls without the header.
+   * Wraps a supplier, which still handles requests without the header.
    *
    * @param callable supplies the instances of the service in all zones
    */
@@ -77,7 +77,7 @@ public final class OwnerRouting extends DelegatingServiceInstanceListSupplier {
     return headers == null ? null : headers.getFirst(header);
   }
 
-  /** Waits until the instances have said which of them own keys, and leaves the node's thread. */
+  /** Waits up to a second until the owners are known, then moves off the node's thread. */
   private Mono<Void> firstAnswers() {
     return Mono.fromFuture(() -> owners.whenKnown().toCompletableFuture(), true)
         .timeout(FIRST_ANSWERS, Mono.empty())
@@ -88,7 +88,8 @@ public final class OwnerRouting extends DelegatingServiceInstanceListSupplier {
   private List<ServiceInstance> choose(
       String key, List<ServiceInstance> offered, @Nullable ServiceInstance previous) {
     if (offered.stream().noneMatch(MemberlistServiceInstance.class::isInstance)) {
-      return offered; // Another registry comes first, and its instances have no names to hash.
+      // These instances come from another registry, and have no member names to hash.
+      return offered;
     }
     var byName = new HashMap<String, MemberlistServiceInstance>();
     callable.get().forEach(instance -> byName.put(instance.getInstanceId(), instance));
@@ -98,7 +99,8 @@ public final class OwnerRouting extends DelegatingServiceInstanceListSupplier {
     List<Node> candidates =
         owners.instances().stream().filter(node -> byName.containsKey(node.name())).toList();
     if (candidates.isEmpty()) {
-      // A service with a local cache gains from the routing without using ownership itself.
+      // Fall back to all callable instances. Even without ownership, stable routing helps a
+      // service's local cache.
       candidates = byName.values().stream().map(MemberlistServiceInstance::getNode).toList();
     }
     return Owners.ownerAmong(candidates, key)

@@ -11,14 +11,14 @@ import org.springframework.context.event.GenericApplicationListenerAdapter;
 import org.springframework.context.support.AbstractApplicationContext;
 
 /**
- * Switches ownership on for an application that listens for its event. A listener for all events
- * does not count, because many libraries have one.
+ * Enables ownership if the application listens for {@link OwnershipChangedEvent}. Listeners for all
+ * events do not count, because many libraries have one.
  */
 public final class OwnershipListeners {
 
   private OwnershipListeners() {}
 
-  /** Creates the lazy bean if a listener is waiting for it. */
+  /** Creates the lazy {@link Ownership} bean if any listener awaits its events. */
   public static void createOwnershipIfAny(ApplicationContext context) {
     for (var each = context; each != null; each = each.getParent()) {
       if (each instanceof AbstractApplicationContext known
@@ -40,7 +40,10 @@ public final class OwnershipListeners {
     return false;
   }
 
-  /** Only the definition of a lazy listener, or of a lambda, says what it listens for. */
+  /**
+   * Returns whether a bean definition declares such a listener. Lazy beans and lambdas reveal their
+   * event type only there.
+   */
   private static boolean isDeclared(ConfigurableListableBeanFactory beans) {
     for (var name : beans.getBeanNamesForType(ApplicationListener.class, true, false)) {
       if (beans.containsBeanDefinition(name)) {

@@ -22,8 +22,9 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.SmartApplicationListener;
 
 /**
- * Declares the instance ready while it has joined, accepts traffic and is not shutting down. The
- * join and the announcement report no changes, so they are polled on the node's clock.
+ * Marks the instance as ready to own keys while it has joined, accepts traffic and is not shutting
+ * down. The join status and the service announcement have no listeners, so they are polled on the
+ * node's clock.
  */
 final class Readiness implements SmartApplicationListener, NodeWatcher {
 
@@ -40,10 +41,13 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
   private final @Nullable ApplicationAvailability availability;
   private final ReadinessState initial;
 
-  /** The state in the latest event, or null before the first. */
+  /** The readiness from the latest availability event, or null before the first. */
   private @Nullable ReadinessState heard;
 
-  /** Whether the announcement is not waited for, until it has been up once. */
+  /**
+   * Whether to ignore that the service announcement is down. True for a sole instance until it is
+   * first up.
+   */
   private boolean early;
 
   private boolean closing;
@@ -58,7 +62,7 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
     this.context = context;
     board = context.getBean(JoinBoard.class);
     hasSeeds = context.getBean(Seeds.class).any();
-    // Only SpringApplication reports readiness, so any other context is ready until it says no.
+    // Only SpringApplication reports readiness, so any other context starts out as ready.
     boolean reported = context.getBeanNamesForType(ApplicationArguments.class).length > 0;
     announcement =
         reported ? context.getBeanProvider(ServiceAnnouncement.class).getIfUnique() : null;
@@ -68,7 +72,10 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
     timers = node.channel("memberlist.ownership.readiness", ChannelHandler.NONE);
   }
 
-  /** Begins to follow. An instance that starts {@code alone} is ready until it says otherwise. */
+  /**
+   * Starts tracking readiness. An instance that starts {@code alone} is assumed ready until it
+   * reports otherwise.
+   */
   static Readiness follow(
       Memberlist node,
       ManagedOwnership ownership,
@@ -87,7 +94,9 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
         || AvailabilityChangeEvent.class.isAssignableFrom(type);
   }
 
-  /** The keys are given up before any other listener hears that the shutdown has begun. */
+  /**
+   * Orders this first, so that the keys are released before other listeners learn of the shutdown.
+   */
   @Override
   public int getOrder() {
     return HIGHEST_PRECEDENCE;
@@ -98,7 +107,8 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
     if (!(event instanceof MemberlistFailedEvent)) {
       follow(event);
     } else if (!timers.isRunning()) {
-      ownership.setReady(false); // It calls the application's listeners, so no lock is held.
+      // This calls the application's listeners, so it must run without the lock.
+      ownership.setReady(false);
     }
   }
 
@@ -118,7 +128,10 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
     }
   }
 
-  /** A listener that is added while an event is being published does not get that event. */
+  /**
+   * Returns whether the application accepts traffic. Reads the current state until an event
+   * arrives, since this listener may have missed one.
+   */
   private boolean isAccepting() {
     var state = heard;
     if (state == null) {
@@ -144,14 +157,17 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
     }
   }
 
-  /** Returns whether the instance wants keys, joined or not. */
+  /** Returns whether the instance is ready to own keys, ignoring whether it has joined. */
   synchronized boolean isWilling() {
     boolean up = announcement == null || announcement.isUp();
     early &= !up;
     return (up || early) && isAccepting() && !closing;
   }
 
-  /** While no attempt is due, the application or an operator may have joined the node by hand. */
+  /**
+   * Returns whether the node has joined or has nobody to join. A manual join counts while no
+   * automatic attempt is scheduled.
+   */
   private boolean hasJoined() {
     var join = board.status();
     boolean byHand = join.nextAttempt() == null && node.numMembers() > 1;
@@ -159,13 +175,14 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
   }
 
   private void declare(boolean ready) {
-    // The withdrawal after a failure can overtake the declaration after the restart.
+    // Check the actual status too, because a failure's setReady(false) can arrive after the
+    // restart's setReady(true).
     if (ready != declared || (ready && ownership.status() == ManagedOwnership.Status.NOT_READY)) {
       try {
         ownership.setReady(ready);
         declared = ready;
       } catch (IllegalStateException e) {
-        // The node has just stopped, and its next start begins anew.
+        // The node has just stopped. Readiness is declared again after its next start.
       }
     }
   }

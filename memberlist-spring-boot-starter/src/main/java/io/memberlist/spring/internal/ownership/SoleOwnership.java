@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Gives all keys to an instance for as long as it is alone, and otherwise asks the real ownership.
+ * Gives all keys to an instance while it is alone, and otherwise delegates to the real ownership.
  */
 final class SoleOwnership implements Ownership {
 
@@ -31,7 +31,10 @@ final class SoleOwnership implements Ownership {
     this.alone = alone;
   }
 
-  /** A simulated peer can share the keys without being tagged as an instance. */
+  /**
+   * Returns whether this instance owns all keys. Also checks the real ownership, which may include
+   * untagged simulated peers.
+   */
   private boolean ownsAll() {
     return alone.getAsBoolean()
         && shared.instances().stream().allMatch(each -> each.name().equals(node.config().name()));
@@ -44,7 +47,7 @@ final class SoleOwnership implements Ownership {
   @Override
   public boolean isMine(String key) {
     Objects.requireNonNull(key, "The key is null; only a string can have an owner");
-    // Until the real ownership has keys, it is asked last, because it would log that it owns none.
+    // Until the real ownership has keys, ask it last, because it would log that it owns none.
     return shared.status() == ManagedOwnership.Status.OWNING
         ? shared.isMine(key) || ownsAll()
         : ownsAll() || shared.isMine(key);

@@ -6,15 +6,15 @@ import java.util.List;
 /**
  * A shared cache on one instance.
  *
- * @param clears the latest clears that the cluster caused, the newest first
+ * @param clears the latest clears caused by possibly missed evictions, newest first
  */
 public record CacheStatus(String name, List<Clear> clears) {
 
   /**
-   * One clear.
+   * One clear of the whole cache.
    *
-   * @param cause as in the tag of the meter, such as {@code sender_failed}
-   * @param reason the cause in words, with the member that it concerns
+   * @param cause the value of the meter's tag, such as {@code sender_failed}
+   * @param reason a readable explanation, including the member concerned
    */
   public record Clear(Instant time, String cause, String reason) {}
 }

@@ -9,13 +9,16 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
  * The state of one feature on this instance, for health, the endpoint and the live page. A feature
- * takes part with a singleton of this type. The methods are called on any thread and must not
- * block. Their answers go to other instances, so they hold no secret, payload or message of an
- * exception.
+ * contributes by registering a singleton of this type. The methods may be called on any thread and
+ * must not block. Their results are sent to other instances, so they must not contain secrets,
+ * payloads or exception messages.
  */
 public interface FeatureStatus {
 
-  /** Returns those that exist. It creates none, because a look must not switch a feature on. */
+  /**
+   * Returns the existing status beans. Creates none, because reading the status must not enable a
+   * feature.
+   */
   static List<FeatureStatus> ofAll(ConfigurableListableBeanFactory beans) {
     return Arrays.stream(beans.getBeanNamesForType(FeatureStatus.class, false, false))
         .filter(beans::containsSingleton)
@@ -32,7 +35,7 @@ public interface FeatureStatus {
     return List.of();
   }
 
-  /** Returns the jobs that this instance has or has heard of. */
+  /** Returns the jobs that this instance schedules or has heard of from others. */
   default List<JobStatus> jobs() {
     return List.of();
   }
@@ -47,7 +50,7 @@ public interface FeatureStatus {
     return List.of();
   }
 
-  /** Returns the settings that should be alike on all instances, by the name of the property. */
+  /** Returns the settings that should match on all instances, by property name. */
   default Map<String, String> settings() {
     return Map.of();
   }

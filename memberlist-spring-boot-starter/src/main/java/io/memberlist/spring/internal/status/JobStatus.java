@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param instance the member that would run it now; null if there is none
  * @param lastRun null if no run is known
  * @param lastFailure the latest run that failed or was lost, even if one has succeeded since
- * @param runningSince when the run began that is in progress on this instance; null if none is
+ * @param runningSince the start of the run in progress on this instance, or null
  * @param nextRun null if there is none, or this instance cannot tell
- * @param waitingSince when the earliest run was due that this instance should have started and has
- *     not; null if there is none, or if the job's own run or a wait at a start or a hand-over is
- *     the reason
- * @param blockedBy the guarded job that holds this instance's scheduler while this one is waiting
+ * @param waitingSince the due time of the earliest run that is overdue on this instance; null if
+ *     there is none, or if the job is running or waiting for startup or a hand-over
+ * @param blockedBy the guarded job that occupies this instance's scheduler while this one is
+ *     waiting
  */
 public record JobStatus(
     String name,
@@ -30,10 +30,10 @@ public record JobStatus(
     @Nullable Instant waitingSince,
     @Nullable String blockedBy) {
 
-  /** The year 10000. A job that is due then or later has a delay that is meant never to end. */
+  /** The year 10000. Due times from then on mean "never". */
   public static final Instant NEVER = Instant.ofEpochSecond(253_402_300_800L);
 
-  /** Leaves out a next run that never comes, whose time may be too large for a report. */
+  /** Drops a next run at or after {@link #NEVER}, whose time may be too large to encode. */
   public JobStatus {
     nextRun = nextRun != null && nextRun.isBefore(NEVER) ? nextRun : null;
   }
@@ -54,22 +54,22 @@ public record JobStatus(
         null);
   }
 
-  /** Who has the job. */
+  /** Says which kind of instance, if any, schedules the job. */
   public enum Origin {
-    /** An instance that is running schedules it. */
+    /** A running instance schedules the job. */
     RUNNING_INSTANCE,
-    /** No running instance schedules it, but one that has failed did. */
+    /** Only an instance that has since failed scheduled the job. */
     FAILED_INSTANCE,
-    /** It once had a schedule, but no instance has it any more. */
+    /** The job once had a schedule, but no instance schedules it any more. */
     REMOVED,
-    /** It is a name that was given to {@code runOnce}. */
+    /** The job has no schedule; its name was passed to {@code runOnce}. */
     RUN_ONCE
   }
 
   /**
    * A run that has ended.
    *
-   * @param exceptionType the name of the class; null if the run succeeded or was lost
+   * @param exceptionType the exception's class name; null if the run succeeded or was lost
    * @param lost whether its instance failed during the run, so that the outcome is unknown
    */
   public record Run(

@@ -1,9 +1,9 @@
 package io.memberlist.spring.internal.status;
 
-/** How far the application is with the start of its node, for what has to wait for that. */
+/** The progress of the node's startup, for features that must wait for it. */
 public interface NodeStart {
 
-  /** Stands for a node that the application starts itself. */
+  /** Used for a node that the application starts itself, so there is nothing to wait for. */
   NodeStart BY_HAND =
       new NodeStart() {
         @Override

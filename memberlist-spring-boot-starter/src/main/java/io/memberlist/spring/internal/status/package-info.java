@@ -1,4 +1,4 @@
-/** What the features tell an operator about themselves. */
+/** The status that each feature reports to operators. */
 @NullMarked
 package io.memberlist.spring.internal.status;
 
