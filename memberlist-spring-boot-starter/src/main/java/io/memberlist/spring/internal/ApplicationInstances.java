@@ -10,7 +10,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * Tells what this application is called, and which members are instances of an application.
+ * Determines this application's name, and which members are instances of an application.
  *
  * <p>A member names its application in a tag. The tag is absent if a {@code Delegate} supplies the
  * metadata, if the application's own tags leave no room, and in other programs.
@@ -40,7 +40,7 @@ public final class ApplicationInstances {
         .orElse("application");
   }
 
-  /** Compares the name that a member announces, ignoring case. */
+  /** Compares an application name with the one in a member's tag, ignoring case. */
   public static Match match(String application, Node member) {
     var announced = member.tags().get(ServiceTags.APP);
     if (announced == null || announced.isBlank()) {
@@ -49,17 +49,23 @@ public final class ApplicationInstances {
     return announced.equalsIgnoreCase(application) ? Match.YES : Match.NO;
   }
 
-  /** Returns whether a member may be an instance, for messages that their receiver can discard. */
+  /**
+   * Returns whether a member announces this application name or none. Use it only for messages that
+   * a wrong receiver can discard.
+   */
   public static boolean mayRun(String application, Node member) {
     return match(application, member) != Match.NO;
   }
 
-  /** Returns whether a member has the tag, as only Spring applications do. */
+  /** Returns whether a member has the application name tag, which Spring applications set. */
   public static boolean isNamed(Node member) {
     return member.tags().containsKey(ServiceTags.APP);
   }
 
-  /** Returns whether a member is some Spring application, as far as its metadata can tell. */
+  /**
+   * Returns whether a member seems to be a Spring application: it has the application name tag, or
+   * the same tag keys and protocol versions as the local node.
+   */
   public static boolean looksLikeOne(Node member, Memberlist node) {
     return isNamed(member)
         || node.node(node.config().name())
@@ -70,14 +76,17 @@ public final class ApplicationInstances {
   }
 
   /**
-   * Returns whether two members have one coordinator. Case matters here, because all released
-   * versions must arrive at the same answer.
+   * Returns whether two members take part in the same coordinator election. Application names are
+   * compared case-sensitively, because all released versions must agree on the answer.
    */
   public static boolean shareCoordinator(Node one, Node other) {
     return haveSameTag(one, other) && (isNamed(one) || bothOrNeitherHaveMetadata(one, other));
   }
 
-  /** Returns whether two members have the same caches. Without a name, their tags have to do. */
+  /**
+   * Returns whether two members have the same caches, judging by their application name or, if
+   * neither has one, by their tag keys.
+   */
   public static boolean haveSameCaches(Node one, Node other) {
     return haveSameTag(one, other)
         && (isNamed(one) || one.tags().keySet().equals(other.tags().keySet()));

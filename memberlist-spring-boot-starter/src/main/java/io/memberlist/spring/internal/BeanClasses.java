@@ -6,7 +6,7 @@ import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.InfrastructureProxy;
 
-/** Finds the class of a bean behind Spring's proxies and ours. It creates no bean. */
+/** Finds a bean's class, unwrapping Spring's and the starter's proxies. It creates no bean. */
 public final class BeanClasses {
 
   private BeanClasses() {}

@@ -11,7 +11,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextRefreshedEvent;
 
-/** The meters of a feature that is created only when it is used, and so has no binder bean. */
+/** Registers the meters of a lazily created feature, which has no {@code MeterBinder} bean. */
 public final class FeatureMeters implements ApplicationListener<ContextRefreshedEvent> {
 
   private final ConfigurableApplicationContext context;
@@ -25,7 +25,10 @@ public final class FeatureMeters implements ApplicationListener<ContextRefreshed
     this.binder = binder;
   }
 
-  /** Waits for the refresh, because one of the registry's binders may itself need the feature. */
+  /**
+   * Registers the meters once the context has been refreshed. They cannot be registered earlier,
+   * because one of the registry's binders may itself need the feature.
+   */
   public static FeatureMeters register(
       ConfigurableApplicationContext context, BiFunction<MeterRegistry, Tags, List<Meter>> binder) {
     var meters = new FeatureMeters(context, binder);

@@ -30,7 +30,7 @@ public final class Listeners {
       AbstractApplicationContext context, Class<? extends ApplicationEvent> event) {
     try {
       return context.getApplicationListeners().stream()
-          // Some of Boot's own listeners accept every event and ignore ours.
+          // Skip Spring Boot's listeners, some of which accept every event but ignore ours.
           .filter(
               listener -> !listener.getClass().getName().startsWith("org.springframework.boot."))
           .anyMatch(
@@ -40,7 +40,10 @@ public final class Listeners {
     }
   }
 
-  /** A lazy or prototype listener bean is not created until its first event. */
+  /**
+   * Returns whether a listener bean that does not exist yet accepts the event. Spring creates a
+   * lazy or prototype listener only at its first event.
+   */
   private static boolean isDeclared(AbstractApplicationContext context, Class<?> event) {
     var beans = context.getBeanFactory();
     return Arrays.stream(beans.getBeanNamesForType(ApplicationListener.class))

@@ -2,20 +2,20 @@ package io.memberlist.spring.internal;
 
 import java.time.Duration;
 
-/** A singleton of the starter that needs the node, and is destroyed only after its shutdown. */
+/** A starter bean that uses the node, and is destroyed only after the node has shut down. */
 public interface NodeUser {
 
   /**
-   * Ends what other instances should not have to wait for. The context is closing, the node has
-   * left and the web server has stopped, but the application's background work may take long yet.
+   * Does the shutdown work that other instances should not have to wait for. It is called after the
+   * node has left and the web server has stopped, before Spring waits for background tasks.
    */
   default void afterWebServer() {}
 
   /**
-   * Stops calling the application, whose beans are about to be destroyed, and goes on sending for
-   * it. Spring creates no bean after this.
+   * Stops calling the application, whose beans are about to be destroyed. The application can still
+   * send messages. Spring creates no bean after this.
    *
-   * @param timeout how long this may wait for listeners to get what is due to them
+   * @param timeout how long this may wait for listeners to receive their queued events
    */
   default void beforeDestruction(Duration timeout) {}
 }

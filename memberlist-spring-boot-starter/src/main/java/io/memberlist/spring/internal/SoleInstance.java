@@ -7,8 +7,8 @@ import org.springframework.core.env.Environment;
 
 /**
  * Tells whether an instance that started alone, as in a test, is still the only one of its
- * application. Until then it needs no agreement to run a job or own a key, so a test need not wait
- * for one, and neither a breakpoint nor virtual time takes it away.
+ * application. While it is, it runs jobs and owns keys without agreement from others. So a test
+ * gets them at once, and does not lose them at a breakpoint or when virtual time advances.
  */
 public final class SoleInstance {
 

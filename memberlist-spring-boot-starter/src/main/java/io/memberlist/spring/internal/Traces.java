@@ -20,23 +20,24 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Carries a trace from the sender of a message to its handler, in observations that Micrometer
- * Tracing turns into spans and headers. Without a tracer, or outside a trace, it observes nothing.
+ * Propagates a trace from the sender of a message to its handler. It creates observations, which
+ * Micrometer Tracing turns into spans and headers. Without a tracer, or outside a trace, it does
+ * nothing.
  */
 public final class Traces {
 
-  /** The form of no trace. */
+  /** The encoded headers of a message that has no trace. */
   public static final byte[] NO_TRACE = {};
 
-  /** Observes nothing. */
+  /** Creates no observations, so tracing is off. */
   public static final Traces OFF = new Traces(() -> ObservationRegistry.NOOP, () -> false);
 
-  /** Headers beyond this size do not travel. */
+  /** The size limit for the encoded trace headers. If they exceed it, none are sent. */
   static final int MAX_BYTES = 8192;
 
   private static final String TRACER = "io.micrometer.tracing.Tracer";
 
-  /** What is sent, with the names of its two observations. */
+  /** A kind of message, with the names of its sending and receiving observations. */
   public enum Message {
     EVENT("memberlist.event", "publish", Kind.PRODUCER, "listen", Kind.CONSUMER),
     REQUEST("memberlist.request", "ask", Kind.CLIENT, "answer", Kind.SERVER);
@@ -67,15 +68,18 @@ public final class Traces {
   /**
    * Creates an instance.
    *
-   * @param registry is the no-op registry if tracing is off
-   * @param inSpan whether the calling thread has a span that no observation stands for
+   * @param registry supplies the no-op registry if tracing is off
+   * @param inSpan whether the calling thread has a current span, even without an observation
    */
   public Traces(Supplier<ObservationRegistry> registry, BooleanSupplier inSpan) {
     this.registry = registry;
     this.inSpan = inSpan;
   }
 
-  /** Looks for the beans at the first message, because the registry may depend on the node. */
+  /**
+   * Creates an instance that looks up the tracer and the observation registry only at the first
+   * message, because the registry may depend on the node.
+   */
   public static Traces of(ApplicationContext context) {
     if (!ClassUtils.isPresent(TRACER, context.getClassLoader())) {
       return OFF;
@@ -102,9 +106,9 @@ public final class Traces {
   }
 
   /**
-   * Begins to send a message.
+   * Starts the observation for an outgoing message, and encodes its trace headers.
    *
-   * @param parent the observation of a reactive caller, or null for that of the thread
+   * @param parent the observation of a reactive caller, or null to use the thread's current one
    */
   public Sending send(Message message, String type, @Nullable Observation parent) {
     var observations = registry.get();
@@ -127,7 +131,7 @@ public final class Traces {
     return new Sending(observation, encode(headers));
   }
 
-  /** Returns the started observation in whose scope a message is handled. The caller stops it. */
+  /** Starts the observation for handling a received message. The caller must stop it. */
   public Observation receive(Message message, String type, byte[] trace) {
     if (trace.length == 0 || trace.length > MAX_BYTES || registry.get().isNoop()) {
       return Observation.NOOP;
@@ -145,7 +149,7 @@ public final class Traces {
         .lowCardinalityKeyValue("type", type);
   }
 
-  /** Writes the name and the value of each header as lines, which HTTP headers cannot contain. */
+  /** Encodes each header as a name line and a value line. Newlines in values become spaces. */
   private static byte[] encode(Map<String, String> headers) {
     var text = new StringBuilder();
     headers.forEach(

@@ -13,22 +13,22 @@ import org.springframework.core.SpringProperties;
 import org.springframework.core.env.Environment;
 
 /**
- * The settings that decide which beans exist. Spring's AOT processing fixes them when the
- * application is built, so the generated code calls {@link #check} for each at the start.
+ * Tracks the settings that decide which beans exist. Spring's AOT processing freezes them at build
+ * time, so the generated code calls {@link #check} for each at startup.
  */
 public final class FrozenSettings {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 
-  /** The one switch whose beans heed it if it is turned off at run time. */
+  /** The only one of these settings that can still be switched off at run time. */
   public static final String WEBSOCKET = "memberlist.websocket.enabled";
 
   static final String BEAN = FrozenSettings.class.getName();
 
-  /** The value that each setting has while it is not set, by its name. */
+  /** The default value of each setting, by property name. */
   final Map<String, String> defaults =
       new TreeMap<>(
-          // These are not read through @ConditionalOnSwitch, which adds its own.
+          // Only settings without @ConditionalOnSwitch are listed; noteSwitch adds the others.
           Map.of(
               "memberlist.ui.enabled", "false",
               "memberlist.cluster-events.base-packages", "",
@@ -47,7 +47,9 @@ public final class FrozenSettings {
     return SpringProperties.getFlag("spring.aot.processing");
   }
 
-  /** Notes that a condition has read this switch, if the application is being built. */
+  /**
+   * Records that a condition has read this on/off property. Does nothing outside AOT processing.
+   */
   public static void noteSwitch(
       ConfigurableListableBeanFactory beans, String name, boolean byDefault) {
     if (isBuilding()) {
@@ -62,7 +64,7 @@ public final class FrozenSettings {
     return beans.getBean(BEAN, FrozenSettings.class);
   }
 
-  /** Warns if the setting is given now, with another value than the application was built with. */
+  /** Warns if a setting has changed since the build, unless the change still takes effect. */
   public static void check(Environment environment, String name, String built) {
     var given = value(environment, name, built);
     boolean heeded = name.equals(WEBSOCKET) && given.equals("false");
@@ -76,7 +78,7 @@ public final class FrozenSettings {
     }
   }
 
-  /** Returns the value in one spelling: a switch as true or false, and a list with commas. */
+  /** Returns the value in normal form: a boolean as true or false, and a list joined by commas. */
   static String value(Environment environment, String name, String fallback) {
     var binder = Binder.get(environment);
     try {

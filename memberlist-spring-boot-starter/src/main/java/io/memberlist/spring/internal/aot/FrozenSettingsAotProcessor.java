@@ -9,7 +9,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
-/** Generates a call of {@link FrozenSettings#check} for each setting, with its present value. */
+/** Generates a call of {@link FrozenSettings#check} for each setting, with its build-time value. */
 final class FrozenSettingsAotProcessor implements BeanFactoryInitializationAotProcessor {
 
   @Override

@@ -8,7 +8,7 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 
-/** Names the beans that the application defines, as opposed to the starter. It creates no bean. */
+/** Lists the beans that the application defines, as opposed to the starter. It creates no bean. */
 public final class ApplicationBeans {
 
   private final ConfigurableListableBeanFactory beans;
@@ -27,7 +27,7 @@ public final class ApplicationBeans {
         .toList();
   }
 
-  /** Describes the application's own nodes and configurations. The text is empty if it has none. */
+  /** Describes the application's own node and {@code Config} beans; empty if it has none. */
   public String describeNodesAndConfigs() {
     return String.join(
         " and ",
@@ -45,7 +45,10 @@ public final class ApplicationBeans {
     return Stream.of(beans.getBeanNamesForType(type, true, false));
   }
 
-  /** Goes by the class that declares the bean, since an application may use the starter's names. */
+  /**
+   * Returns whether one of the starter's auto-configurations declares the bean. The name alone
+   * cannot tell, since an application may use the starter's bean names.
+   */
   private boolean isOfStarter(String name) {
     var factory =
         beans.containsBeanDefinition(name)

@@ -7,7 +7,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.util.unit.DataSize;
 
-/** Fits a backlog that is not set into a small heap, as far as the largest messages allow. */
+/** Shrinks the default channel backlog on a small heap, leaving room for the largest message. */
 final class BacklogSize {
 
   private static final String PROPERTY = "memberlist.channels.backlog-bytes";
@@ -17,12 +17,12 @@ final class BacklogSize {
 
   private static final DataSize DEFAULT_MAX_SIZE = DataSize.ofMegabytes(1);
 
-  /** Some of the sizes do not count the headers of their messages. */
+  /** An allowance for message headers, which not every {@code max-size} property counts. */
   private static final int HEADER_BYTES = 1024;
 
   private BacklogSize() {}
 
-  /** Returns the size to use in place of the property's default, or null to keep the property. */
+  /** Returns the backlog size for a small heap, or null to keep the property's value. */
   static @Nullable Integer unlessSet(DataSize value, Environment environment, long heapBytes) {
     if (value.toBytes() != DefaultBacklog.USUAL_BYTES
         || DefaultBacklog.bytes(heapBytes, 0) == DefaultBacklog.USUAL_BYTES) {

@@ -72,8 +72,8 @@ public final class ConfigFactory {
   }
 
   /**
-   * Adds the keyring. An invalid key is returned, not thrown, because other violations are reported
-   * first.
+   * Adds the keyring. The exception for an invalid key is returned instead of thrown, so that the
+   * caller can report other violations first.
    */
   public @Nullable InvalidMemberlistKeyException addKeys(
       Config.Builder builder, @Nullable Keyring bean) {
@@ -95,9 +95,9 @@ public final class ConfigFactory {
   }
 
   /**
-   * A run that only records classes, while an image is built, needs no real key: Spring ends the
-   * JVM before the node starts. Spring does not read this flag from the environment, so neither may
-   * we, or a run that goes on would have a random key.
+   * Returns whether this is a training run ({@code spring.context.exit=onRefresh}), which exits
+   * before the node starts and so needs no real key. The flag is read where Spring reads it, not
+   * from the environment, or a normal run could get a random key.
    */
   private static boolean isTrainingRun() {
     return DefaultLifecycleProcessor.ON_REFRESH_VALUE.equalsIgnoreCase(

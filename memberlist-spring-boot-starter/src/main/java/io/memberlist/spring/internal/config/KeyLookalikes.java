@@ -15,7 +15,10 @@ public final class KeyLookalikes {
           "(?i)memberlist[._].*(keys?|keyring|secret|password|encrypt(ion)?)"
               + "([-_.]?(file|enabled))?[\\W_\\d]*$");
 
-  /** Matches a key's property with the next separator, or any separator before a key in base64. */
+  /**
+   * Matches the text just before a key: a key property's name and the following separator, or any
+   * separator that precedes a base64 key.
+   */
   private static final Pattern BEFORE_KEY =
       Pattern.compile(
           "(?i)(secret[-_.]?key|encryption[._]key(s|ring[-_]?file))(\\[\\d+])*+[^\\w-]"
@@ -27,7 +30,10 @@ public final class KeyLookalikes {
     return NAME.matcher(property).find();
   }
 
-  /** Masks the end of a name if it may be a key. YAML makes a value in braces part of the name. */
+  /**
+   * Masks the end of a property name if it may be a key. That happens when a value is in braces,
+   * which YAML reads as part of the name.
+   */
   static String masked(String name) {
     var before = BEFORE_KEY.matcher(name);
     return before.find() ? name.substring(0, before.end()) + "******" : name;
@@ -44,7 +50,9 @@ public final class KeyLookalikes {
         .toList();
   }
 
-  /** Returns whether a word of the text is a key. A path in lower case does not count. */
+  /**
+   * Returns whether the text contains a key. Words without capitals are skipped as likely paths.
+   */
   static boolean hasKeyInText(String text) {
     return Stream.of(text.split("[\\s\\[\\]{},:\"']+"))
         .anyMatch(word -> isKey(word) && word.chars().anyMatch(Character::isUpperCase));

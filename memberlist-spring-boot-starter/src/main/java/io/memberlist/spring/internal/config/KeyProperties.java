@@ -69,8 +69,8 @@ record KeyProperties(
   }
 
   /**
-   * Returns the property that holds the key, or else the fallback. Connection details may only pass
-   * a property on, as those of the test starter do, and the user must then correct that property.
+   * Returns the name of the property that holds the key, or else the fallback. Some connection
+   * details just pass on a property's value, and an error should then name that property.
    */
   private static String propertyWith(String key, MemberlistProperties properties, String fallback) {
     if (key.equals(properties.getSecretKey())) {
@@ -80,7 +80,7 @@ record KeyProperties(
     return index < 0 ? fallback : KEYS + "[" + index + "]";
   }
 
-  /** The error about a file shows its path, in place of which somebody may have put the keys. */
+  /** Reads the keyring file. If that fails and the path looks like a key, the error omits it. */
   private static List<String> read(KeyringFile file, Environment environment) {
     try {
       return file.keys();
@@ -94,7 +94,7 @@ record KeyProperties(
     }
   }
 
-  /** Replaces the keys whose variable is unset. Only a test may start that way. */
+  /** Substitutes random keys for those whose variable is unset. This is for tests only. */
   KeyProperties withRandomForUnset() {
     var first =
         primary == null && others.isEmpty() && declaredProperty != null
@@ -122,8 +122,8 @@ record KeyProperties(
   }
 
   /**
-   * Returns the keyring, which is {@code bean} if there is one, or null without keys. The primary
-   * key may be repeated among the others, to select one of several.
+   * Returns the {@code Keyring} bean or a keyring of the configured keys, or null if there is
+   * neither. The primary key may also be listed among the other keys.
    *
    * @throws InvalidMemberlistKeyException if a key is invalid, or if a key property is empty: an
    *     unset variable must not silently disable encryption

@@ -12,8 +12,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
 /**
- * Keeps a feature that acts on what it receives from running on a node that anybody can send to.
- * The node itself is asked, since its keys may come from a bean and can change while it runs.
+ * Prevents a feature that acts on received messages from running on a node that accepts them from
+ * anybody. It checks the node, not the properties, because keys may come from a bean and can change
+ * at run time.
  */
 public final class KeyRequirement {
 
@@ -30,7 +31,7 @@ public final class KeyRequirement {
     this.node = node;
     this.risk = risk;
     var binder = Binder.get(environment);
-    // A Config bean of the application may ignore the property 'standalone'.
+    // Check the bind address too, because an application's Config bean may ignore 'standalone'.
     this.waived =
         MockedNodes.isMock(node)
             || binder.bind(WAIVER, Boolean.class).orElseGet(() -> false)
@@ -39,7 +40,8 @@ public final class KeyRequirement {
   }
 
   /**
-   * Fails the start unless the node refuses messages from outsiders, or the network is trusted.
+   * Fails startup unless the node accepts only encrypted messages, is standalone, or is on a
+   * trusted network.
    *
    * @param risk completes "whoever reaches the gossip port could ..."
    * @throws InvalidMemberlistPropertyException with the reason and the remedies
@@ -49,8 +51,8 @@ public final class KeyRequirement {
   }
 
   /**
-   * Like {@link #check(Memberlist, Environment, String)}, for a failure that users read. If a key
-   * is set but the node lacks it, the failure says so, and names the beans that may leave it out.
+   * Like {@link #check(Memberlist, Environment, String)}, with a more helpful error: if a key is
+   * configured but the node lacks it, the error names the beans that may have left it out.
    */
   public static KeyRequirement check(
       Memberlist node, ConfigurableApplicationContext context, String risk) {
@@ -87,8 +89,8 @@ public final class KeyRequirement {
   }
 
   /**
-   * Returns whether a message that has arrived may be acted on. That ends if verification is
-   * switched off at run time, which is logged once each time.
+   * Returns whether received messages may be acted on. Logs an error each time this turns false, as
+   * it does when verification is switched off at run time.
    */
   public boolean isMet() {
     var problem = problem();

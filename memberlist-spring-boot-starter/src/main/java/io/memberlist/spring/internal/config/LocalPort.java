@@ -15,10 +15,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lets several instances start on one machine with one configuration. The first takes the default
- * port and is thereby the seed, and the others take free ports. With any other seed a busy port is
- * a mistake, because members elsewhere expect this instance at the default port.
+ * port and so becomes the seed, and the others take free ports. If any seed is elsewhere, a busy
+ * port remains an error, because other members expect this instance at the default port.
  *
- * @param noOtherSeeds is asked only when the port is taken, because it creates the seed providers
+ * @param noOtherSeeds tells whether no other source supplies seeds. It is called only if the port
+ *     is taken, because it creates the seed providers
  */
 public record LocalPort(TransportFactory transports, BooleanSupplier noOtherSeeds)
     implements TransportFactory {
@@ -43,7 +44,7 @@ public record LocalPort(TransportFactory transports, BooleanSupplier noOtherSeed
   }
 
   /**
-   * Returns whether the default port is taken now, so that the node gets a name of its own early.
+   * Returns whether the default port is taken now, in which case the node needs a unique name.
    * Instances that start at the same time all find it free, and are renamed when they join.
    */
   static boolean isTaken(String bindAddr) {

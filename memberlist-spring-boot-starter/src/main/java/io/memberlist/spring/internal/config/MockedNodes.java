@@ -8,12 +8,12 @@ public final class MockedNodes {
 
   private MockedNodes() {}
 
-  /** Recognizes a mock by its lack of a configuration. */
+  /** Returns whether the node is a mock, which is recognised by its null configuration. */
   public static boolean isMock(Memberlist node) {
     return node.config() == null;
   }
 
-  /** Returns the node or, since a mock has no channels, a node that never starts in its place. */
+  /** Returns the node. A mock has no channels, so it is replaced by a node that never starts. */
   public static Memberlist orStandIn(Memberlist node) {
     return isMock(node) ? Memberlist.of(Config.lan().name("mock").build()) : node;
   }

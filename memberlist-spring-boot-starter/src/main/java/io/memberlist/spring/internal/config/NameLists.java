@@ -11,7 +11,10 @@ public final class NameLists {
 
   private NameLists() {}
 
-  /** If one pair of quotes stood around the whole list, binding has torn that apart. */
+  /**
+   * Splits the values into words and strips stray quotes, which remain when Spring splits a quoted
+   * list at its commas.
+   */
   public static List<String> words(Collection<String> typed) {
     return SettingText.list(typed).stream()
         .map(word -> word.replaceAll("^[\"']|[\"']$", ""))
@@ -19,7 +22,7 @@ public final class NameLists {
         .toList();
   }
 
-  /** Returns whole items, because a name may have a space in it. */
+  /** Splits the values only at commas, because a name may contain spaces. */
   public static Set<String> items(Collection<String> typed) {
     var items = new LinkedHashSet<String>();
     for (var item : typed) {

@@ -52,7 +52,10 @@ public final class PropertyAdvice {
           "memberlist.join.retry.delay",
           "memberlist.join.retry.jitter");
 
-  /** An unresolved placeholder in these fails the start, or is expected in a test. */
+  /**
+   * The properties for encryption keys. They get no placeholder warning, because an unresolved
+   * placeholder in them fails startup, or is expected in a test.
+   */
   private static final Set<String> KEY_PROPERTIES =
       Set.of("memberlist.secret-key", "memberlist.encryption.keys");
 
@@ -128,7 +131,7 @@ public final class PropertyAdvice {
     }
   }
 
-  /** Distinguishes a user's {@code MEMBERLIST_PORT} from the URL that Kubernetes puts there. */
+  /** Returns whether this is {@code MEMBERLIST_PORT} with a number, not Kubernetes' URL. */
   private static boolean isPort(PropertySource<?> source, String name) {
     return name.equalsIgnoreCase("memberlist_port")
         && String.valueOf(source.getProperty(name)).matches("\\d+");
@@ -141,7 +144,7 @@ public final class PropertyAdvice {
     if (group && known.find(name + ".enabled", false) != null) {
       suggestions = List.of(name + ".enabled");
     }
-    // An environment variable may belong to another program.
+    // Don't warn about another program's variable, an empty section or another library's property.
     if (environmentVariable && suggestions.isEmpty() && !looksLikeKey(source, name)
         || group && List.of("", "{}", "[]", "null").contains(value(source, name)) // YAML section
         || KnownProperties.ofAll().find(name, environmentVariable) != null) {
@@ -176,7 +179,10 @@ public final class PropertyAdvice {
     return KeyLookalikes.isName(property) && !property.startsWith("memberlist.advice.");
   }
 
-  /** Without the padding, too many words would pass for a key. */
+  /**
+   * Returns whether the property's name or value suggests a key. A value counts only with base64
+   * padding, or too many ordinary words would match.
+   */
   private boolean looksLikeKey(PropertySource<?> source, String name) {
     return KeyLookalikes.isName(name)
         || KeyLookalikes.hasKeyInName(name)
@@ -203,7 +209,7 @@ public final class PropertyAdvice {
     }
   }
 
-  /** An unresolved placeholder gives every instance the same name or label. */
+  /** Warns of an unresolved placeholder, which could give every instance the same name. */
   private void checkPlaceholder(PropertySource<?> source, String name) {
     var unresolved = PLACEHOLDER.matcher(value(source, name));
     if (unresolved.find() && loggedOnce.add(name)) {
@@ -231,7 +237,10 @@ public final class PropertyAdvice {
     }
   }
 
-  /** Other implementations may keep the whitespace and end up in a different cluster. */
+  /**
+   * Logs if whitespace or quotes were stripped from the label. Other implementations may keep them,
+   * and so end up in a different cluster.
+   */
   private void checkLabel(PropertySource<?> source, String name) {
     var text = value(source, name);
     var plain = SettingText.plain(text);
@@ -244,7 +253,7 @@ public final class PropertyAdvice {
     }
   }
 
-  /** An empty value probably comes from an unset variable. */
+  /** Warns if {@code cidrs-allowed} is empty, which probably comes from an unset variable. */
   private void checkAllowedNetworks(PropertySource<?> source, String name) {
     if (value(source, name).isBlank() && loggedOnce.add(name)) {
       log.warn(
@@ -254,14 +263,17 @@ public final class PropertyAdvice {
     }
   }
 
-  /** Avoids {@link Environment#getProperty}, which throws if a placeholder has no value. */
+  /**
+   * Returns the value with placeholders resolved where possible. {@link Environment#getProperty}
+   * would throw for an unresolved one.
+   */
   private String value(PropertySource<?> source, String name) {
     return environment.resolvePlaceholders(String.valueOf(source.getProperty(name)));
   }
 
   private static String origin(PropertySource<?> source, String name) {
     var origin = OriginLookup.getOrigin(source, name);
-    // The origin of an environment variable repeats its name.
+    // Mask the name, which may contain a key and is repeated in an environment variable's origin.
     return origin != null
         ? origin.toString().replace(name, KeyLookalikes.masked(name))
         : source.getName();

@@ -9,8 +9,8 @@ public final class Spelling {
   private Spelling() {}
 
   /**
-   * Returns whether two names differ only in case and punctuation, and by two swapped letters or
-   * one wrong letter. Long names may have two wrong letters.
+   * Returns whether two names are at most one edit apart, ignoring case and punctuation. Two edits
+   * are allowed if the known name is long or both have the same letters.
    */
   public static boolean isSimilar(String typed, String known) {
     var a = letters(typed);

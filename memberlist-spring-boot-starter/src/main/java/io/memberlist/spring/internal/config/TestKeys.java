@@ -8,14 +8,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands in for keys whose variable is unset in a test. With a random key, the features that need
- * one still work, and nobody outside this JVM can send to the node.
+ * Supplies random encryption keys in a test whose key variables are unset. The features that need a
+ * key still work, and nobody outside this JVM can send to the node.
  */
 final class TestKeys {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 
-  /** The instances of a test share their keys, so that they can join each other. */
+  /** The generated keys, shared by all instances in this JVM so that they can join each other. */
   private static final Map<String, String> KEYS = new ConcurrentHashMap<>();
 
   private TestKeys() {}

@@ -18,7 +18,7 @@ public final class TestMode {
   /** A test sets this to use the application's addresses, port and seeds. */
   public static final String NETWORK = "memberlist.test.network";
 
-  /** The test starter sets this for a cluster in memory, to the number of simulated members. */
+  /** The number of simulated members, which the test starter sets for an in-memory cluster. */
   public static final String PEERS = "memberlist.test.peers";
 
   /**
@@ -35,19 +35,19 @@ public final class TestMode {
     return isSet(environment, STANDALONE) || isSet(environment, ENABLED);
   }
 
-  /** Returns whether the instance need not wait for others at its start. They may join it later. */
+  /** Returns whether the instance starts without waiting for others, which may still join later. */
   public static boolean startsAlone(Environment environment) {
     return isSet(environment, STANDALONE) || isSet(environment, ALONE);
   }
 
-  /** Returns whether a test has real sockets, but has not asked for the network. */
+  /** Returns whether a test uses real sockets without having set {@link #NETWORK}. */
   public static boolean expectsLoopback(Environment environment) {
     return isSet(environment, ENABLED)
         && !isSet(environment, NETWORK)
         && !environment.containsProperty(PEERS);
   }
 
-  /** Returns the value of {@link #PROFILE_SEEDS}, cleaned up like that of the seeds' property. */
+  /** Returns the value of {@link #PROFILE_SEEDS}, split into entries and trimmed. */
   public static List<String> profileSeeds(Environment environment) {
     return SettingText.list(
         Binder.get(environment)

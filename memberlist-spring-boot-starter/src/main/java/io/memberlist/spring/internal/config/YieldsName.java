@@ -23,10 +23,10 @@ import org.springframework.core.type.MethodMetadata;
 import org.springframework.util.ClassUtils;
 
 /**
- * Leaves the name of a {@code @Bean} method to an application that uses it, for example for a class
- * {@code MemberlistConfig}. The method's class must import {@link Registrar}, which then defines
- * the bean under another name. It ignores the method's other annotations, so use this only for a
- * bean that must exist whenever there is no other of its type.
+ * Skips a {@code @Bean} method if the application already has a bean of that name, for example from
+ * a class {@code MemberlistConfig}. The method's class must import {@link Registrar}, which then
+ * defines the bean under another name. The registrar ignores the method's other annotations, so use
+ * this only for a bean that must exist whenever there is no other of its type.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
@@ -75,7 +75,7 @@ public @interface YieldsName {
     /**
      * Returns the names of the beans of a type, in this context and its ancestors. Like Spring
      * Boot's conditions, it includes a parent's bean that a child hides with one of the same name.
-     * It leaves out a {@link Config} that the starter's node could not get.
+     * It leaves out a {@link Config} that Spring would not inject into the starter's node.
      */
     private List<String> namesOf(String className) {
       var type = ClassUtils.resolveClassName(className, loader);
