@@ -5,12 +5,13 @@ import io.memberlist.channel.Channel;
 import io.memberlist.metrics.Metric;
 import java.time.Duration;
 
-/** Lets a publisher wait for the slowest receiver, and tells one that should have. */
+/** Lets a publisher wait for the slowest receiver, and warns if it publishes too fast. */
 final class Backpressure {
 
   /**
-   * A receiver takes a whole batch at a time, and its sender keeps the next one for only a minute.
-   * So little is let through at once, which leaves a listener about 20 ms for each small event.
+   * The channel backlog above which a publisher waits. It is small because a receiver handles a
+   * whole batch at a time, and the sender keeps the next batch for only a minute. This size leaves
+   * a listener about 20 ms for each small event.
    */
   private static final int ROOM_BYTES = 256 * 1024;
 
@@ -20,7 +21,7 @@ final class Backpressure {
   private final EventLosses losses;
   private long uncheckedBytes;
 
-  /** The node's dropped messages at the previous check, if the backlog was large then. */
+  /** The node's count of dropped messages at the previous check, if the backlog was large then. */
   private long dropped = Long.MAX_VALUE;
 
   Backpressure(Memberlist node, Channel channel, LocalEvents local, EventLosses losses) {
@@ -30,7 +31,7 @@ final class Backpressure {
     this.losses = losses;
   }
 
-  /** Returns whether there is room within the time. */
+  /** Waits until the channel's and the local backlog are small, and returns whether they are. */
   boolean awaitRoom(Duration timeout) {
     if (!channel.isRunning()) {
       return false;
@@ -48,7 +49,7 @@ final class Backpressure {
     return room == null || (mayWait && channel.await(room, left));
   }
 
-  /** Notes an event that has been sent. Calls must not overlap. */
+  /** Records a sent event, and warns if the backlog is dropping messages. Not thread-safe. */
   void sent(int bytes) {
     int limit = node.config().channelBacklogBytes();
     uncheckedBytes += bytes;

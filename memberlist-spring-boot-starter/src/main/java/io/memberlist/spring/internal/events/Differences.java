@@ -21,11 +21,11 @@ import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The fields of an event that arrive empty, or with a value of another class. Other differences are
- * normal, such as a time zone's.
+ * Compares an event with its deserialized copy, and finds the fields that come back empty or with a
+ * value of another class. Other differences, such as in time zones, are normal.
  *
- * <p>Looking must have no effect on the event. So hidden fields are not read, and objects of the
- * application's classes are neither hashed nor compared.
+ * <p>The comparison must not change the event. So fields hidden from Jackson are not read, and
+ * objects of the application's classes are neither hashed nor compared.
  */
 final class Differences {
 
@@ -34,8 +34,8 @@ final class Differences {
   /**
    * A position in the event.
    *
-   * @param field the nearest field, which may hold a collection of the value
-   * @param mayOmit whether a class on the way leaves out fields on purpose
+   * @param field the field that holds the value, directly or in a collection
+   * @param mayOmit whether an enclosing class leaves out fields on purpose
    */
   private record Place(String field, ResolvableType declared, int depth, boolean mayOmit) {
     Place inside(ResolvableType element) {
@@ -87,7 +87,7 @@ final class Differences {
       sent.forEach(each -> compare(each, copies.next(), at));
       return;
     }
-    // The elements of a set cannot be paired, but one whose class is gone has changed.
+    // The elements cannot be paired by position, so report those whose class the copy lacks.
     var originals = new HashMap<Object, Object>();
     sent.forEach(each -> originals.put(identity(each), each));
     var strangers = new HashMap<Class<?>, Object>();
@@ -103,7 +103,7 @@ final class Differences {
     }
   }
 
-  /** Returns what stands for a value in a hash table: itself if it is simple, or else its kind. */
+  /** Returns a safe hash key for a value: the value itself if it is simple, or else its type. */
   private static @Nullable Object identity(@Nullable Object value) {
     if (value == null || isSimple(value)) {
       return value;
@@ -120,7 +120,10 @@ final class Differences {
         || (isOfPlatform(value.getClass()) && BeanUtils.isSimpleValueType(value.getClass()));
   }
 
-  /** A {@code Timestamp} may arrive as an equal {@code Date}, and a JSON tree as another node. */
+  /**
+   * Records a change of class, unless it is harmless: a {@code Timestamp} may arrive as an equal
+   * {@code Date}, and a collection, map or JSON tree as another implementation.
+   */
   private void compareClasses(Object sent, Object copy, Place at) {
     boolean alike =
         (isOfPlatform(copy.getClass()) && copy.equals(sent))
@@ -158,13 +161,17 @@ final class Differences {
   }
 
   /**
-   * What has not arrived may also be hidden by means that a class does not show, as by a mix-in.
+   * Returns whether the value is a custom collection or map, which may load itself when read. It
+   * may have been hidden without an annotation on the class, such as by a Jackson mix-in.
    */
   private static boolean mayBeLazy(@Nullable Object value) {
     return (value instanceof Collection || value instanceof Map) && !isOfPlatform(value.getClass());
   }
 
-  /** A name with a dollar sign is generated, for example for a lazy property in Kotlin. */
+  /**
+   * Returns whether a field should be compared. Names with a dollar sign belong to generated
+   * fields, such as those of Kotlin's lazy properties.
+   */
   private static boolean holdsData(Field field) {
     return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
         && !field.isSynthetic()
@@ -177,7 +184,7 @@ final class Differences {
     return type.getName().startsWith("java.") || HeardTypes.isOfSpring(type);
   }
 
-  /** A class that tells Jackson what to leave out, or how to write it, knows what it loses. */
+  /** Returns whether Jackson annotations on the class suggest that it omits fields on purpose. */
   private static boolean omitsOnPurpose(Class<?> type) {
     return Stream.<AnnotatedElement[]>of(
             new AnnotatedElement[] {type}, type.getDeclaredFields(), type.getMethods())

@@ -7,12 +7,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 
 /**
- * The events that an application publishes before its node has started, and those that follow them
- * before they are released. If they outgrow the node's backlog, the oldest are dropped.
+ * Queues the events that an application publishes before its node has started, and later ones until
+ * {@link #release} is called. If they exceed the node's backlog size, the oldest are dropped.
  */
 final class EarlyEvents {
 
-  /** What an event and its entry take on the heap beyond its encoded size, roughly. */
+  /** The approximate heap usage of a queued event, in addition to its encoded size. */
   private static final int OVERHEAD_BYTES = 128;
 
   private record Entry(Runnable send, int bytes) {}
@@ -26,7 +26,7 @@ final class EarlyEvents {
   private boolean dropped;
 
   /**
-   * Creates an empty queue. Its owner's lock guards it.
+   * Creates an empty queue. Callers must hold the lock of the {@link EventChannel}.
    *
    * @param tellOfDrops tells all receivers that they have missed events
    */
@@ -59,7 +59,7 @@ final class EarlyEvents {
     }
   }
 
-  /** Returns a future that is done once there is room for a bulk publisher. */
+  /** Returns a future that is complete if the queue is short, or else completes on its release. */
   CompletableFuture<?> whenRoom() {
     return bytes <= limit.getAsInt() / 8 ? CompletableFuture.completedFuture(true) : released;
   }

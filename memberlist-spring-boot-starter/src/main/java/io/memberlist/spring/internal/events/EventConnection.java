@@ -50,7 +50,7 @@ public final class EventConnection {
     return open;
   }
 
-  /** Keeps events behind the evictions that their senders made before them, from now on. */
+  /** From now on, delivers each event only after its sender's earlier cache evictions. */
   public synchronized void orderAfter(EvictionChannel evictions) {
     this.evictions = evictions;
     current().ifPresent(open -> open.orderAfter(evictions));
@@ -72,7 +72,10 @@ public final class EventConnection {
     }
   }
 
-  /** Opens the channel or warns, and returns why there is no node if there is none. */
+  /**
+   * Opens the channel, and logs a warning if that fails. Returns the exception from looking up the
+   * node if there is no node yet, or else null.
+   */
   public @Nullable RuntimeException openIfNodeExists() {
     if (closed) {
       return null;

@@ -36,7 +36,7 @@ public final class EventListeners {
   private final ClusterEventCounts counts;
   private final Traces traces;
 
-  /** What listeners are being given on this thread. */
+  /** The event that the current thread is delivering to listeners, if any. */
   @SuppressWarnings("ThreadLocalUsage") // each application in a JVM has its own listeners
   private final ThreadLocal<@Nullable Object> delivering = new ThreadLocal<>();
 
@@ -59,8 +59,8 @@ public final class EventListeners {
   }
 
   /**
-   * Makes deliveries wait for {@link #release}. A node that the application starts itself gets
-   * events before Spring has registered any {@code @EventListener}.
+   * Blocks deliveries on other threads until {@link #release}. A node that the application starts
+   * itself may receive events before Spring has registered any {@code @EventListener}.
    */
   public void hold() {
     starting = Thread.currentThread();
@@ -70,12 +70,15 @@ public final class EventListeners {
     starting = null;
   }
 
-  /** Calls no listener from now on. */
+  /** Stops all further calls to listeners. */
   void stop() {
     stopped = true;
   }
 
-  /** Spring never releases a bean that it creates lazily, so a running context does too. */
+  /**
+   * Blocks until {@link #release} is called or the context is running. The latter covers a lazily
+   * created bean, which never gets the Spring callback that calls {@code release}.
+   */
   private void awaitRelease() {
     while (starting != null && starting != Thread.currentThread()) {
       if (publisher instanceof ConfigurableApplicationContext context
@@ -89,12 +92,12 @@ public final class EventListeners {
     }
   }
 
-  /** Returns whether the caller is a listener of cluster events. */
+  /** Returns whether the current thread is running a listener of cluster events. */
   boolean isDelivering() {
     return delivering.get() != null;
   }
 
-  /** Returns whether Spring has this event from here, and not from the application. */
+  /** Returns whether this class, rather than the application, published the event to Spring. */
   boolean hasPublished(ApplicationEvent event, Object payload) {
     return event instanceof Payload || delivering.get() == payload;
   }
@@ -155,7 +158,7 @@ public final class EventListeners {
     }
   }
 
-  /** The types by which Spring selects the listeners of an event, with and without its origin. */
+  /** The types by which Spring selects listeners for the plain event and for its wrapper. */
   private record Types(ResolvableType event, ResolvableType received) {
 
     static Types of(Class<?> type) {
@@ -166,8 +169,8 @@ public final class EventListeners {
     }
   }
 
-  /** What Spring would wrap an object in, except that its type is not resolved for every event. */
-  @JsonIncludeProperties({"payload", "timestamp"}) // the source leads to the encryption key
+  /** Replaces Spring's own payload wrapper, to avoid resolving the type for every event. */
+  @JsonIncludeProperties({"payload", "timestamp"}) // The source would expose the encryption key.
   private static final class Payload extends PayloadApplicationEvent<Object> {
     private static final long serialVersionUID = 1L;
 

@@ -17,7 +17,7 @@ public final class EventLosses {
 
   private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** Peers choose some of the subjects. */
+  /** Limits memory use, because some subjects of warnings are names that other members send. */
   private static final int MOST_SUBJECTS = 1000;
 
   private record Kind(String format, String subject) {}
@@ -35,7 +35,7 @@ public final class EventLosses {
     warn(format, subject, details);
   }
 
-  /** Logs a warning whose first argument is the subject, which has a minute of its own. */
+  /** Logs a warning at most once a minute per format and subject, which is its first argument. */
   public void warn(String format, String subject, Object... details) {
     if (isDue(new Kind(format, subject))) {
       var arguments = new Object[details.length + 1];

@@ -10,23 +10,23 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a cluster event travels on its channel. Numbers are big-endian. A text has a length of two
- * bytes, and the two forms of the event have one of four. Later versions may append fields.
+ * The wire format of a cluster event. Numbers are big-endian. Strings have a two-byte length
+ * prefix, and {@code body} and {@code common} a four-byte one. Later versions may append fields.
  *
  * <pre>
  *  01 | id (16) | at (8) | target | name | codec | body | common, or the length -1 | trace | mark
  * </pre>
  *
- * <p>The mark names the sender's last cache eviction. It is added when the event is sent, which may
- * be long after it was encoded, and is absent if there is none.
+ * <p>The mark identifies the sender's last cache eviction. It is added when the event is sent,
+ * which may be long after it was encoded, and is absent if there is none.
  *
  * @param at when it was published, in milliseconds since 1970
  * @param target {@link #ALL}, {@link #ONE_MEMBER} or the name of an application
  * @param name the name of the type
- * @param body the event as its application writes it
- * @param common the event as every application reads it; empty if that is the body, null if there
- *     is no such form
- * @param trace the headers of a trace, after their length in two bytes; absent if there is none
+ * @param body the event, serialized with the publishing application's settings
+ * @param common the event as standard JSON that every application can read; empty if it equals the
+ *     body, null if there is no such form
+ * @param trace the trace headers, with a two-byte length prefix; absent without a trace
  */
 public record EventMessage(
     UUID id,
@@ -40,7 +40,7 @@ public record EventMessage(
 
   public static final String ALL = "";
 
-  /** No application can be addressed by a blank name. */
+  /** The target of an event for a single member. It is blank, so no application has this name. */
   public static final String ONE_MEMBER = " ";
 
   /**
@@ -55,7 +55,7 @@ public record EventMessage(
   private static final int FIXED_BYTES = 1 + 3 * Long.BYTES + 3 * Short.BYTES + 2 * Integer.BYTES;
   private static final int LONGEST_TEXT = 4096;
 
-  /** Returns the message that stands for events which were dropped before they could be sent. */
+  /** Returns the message that tells receivers of events that were dropped before being sent. */
   static byte[] droppedNotice() {
     return new EventMessage(new UUID(0, 0), 0, DROPPED, DROPPED, DROPPED, new byte[0], null)
         .encode();
@@ -128,7 +128,7 @@ public record EventMessage(
     return new EventMessage(id, at, target, name, codec, body, common, trace(in));
   }
 
-  /** Returns an encoded event with a mark, which follows an empty trace if there is none. */
+  /** Appends an eviction mark to an encoded event, after an empty trace if it has no trace. */
   static byte[] withMark(byte[] message, byte[] mark) {
     int markAt = markOffset(message);
     var marked = Arrays.copyOf(message, markAt + mark.length);
@@ -136,7 +136,7 @@ public record EventMessage(
     return marked;
   }
 
-  /** Returns the mark of an event that {@link #decode} has read. */
+  /** Returns the eviction mark of an encoded event, which {@link #decode} must have accepted. */
   static byte[] markOf(byte[] message) {
     int markAt = markOffset(message);
     return markAt < message.length ? Arrays.copyOfRange(message, markAt, message.length) : NO_MARK;
@@ -155,7 +155,7 @@ public record EventMessage(
     return at + Short.BYTES + (traced ? Short.toUnsignedInt(in.getShort(at)) : 0);
   }
 
-  /** An event is still delivered if what follows it is no trace. */
+  /** Reads the optional trace. A malformed one is ignored, so the event is still delivered. */
   private static byte[] trace(ByteBuffer in) {
     int length = in.remaining() < Short.BYTES ? 0 : in.getShort();
     return length <= 0 || length > in.remaining() ? Traces.NO_TRACE : bytes(in, length);

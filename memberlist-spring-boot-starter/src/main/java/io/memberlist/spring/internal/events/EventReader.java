@@ -22,7 +22,7 @@ public final class EventReader {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  /** Peers choose the names. */
+  /** Limits the set of ignored event names, because other members can send any number. */
   private static final int MOST_IGNORED = 1000;
 
   private record Format(Class<?> type, String codec) {}
@@ -87,11 +87,11 @@ public final class EventReader {
     try {
       return types.get().named(name).isPresent();
     } catch (RuntimeException | LinkageError e) {
-      return false; // Receiving the event reports this.
+      return false; // receive() reports this failure.
     }
   }
 
-  /** Returns whether the application has a type of its own that can be received. */
+  /** Returns whether the application can receive any event type other than cache evictions. */
   boolean knowsAnEvent() {
     return types.get().known().anyMatch(type -> type != CacheEviction.class);
   }

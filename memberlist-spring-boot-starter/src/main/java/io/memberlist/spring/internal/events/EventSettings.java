@@ -7,12 +7,14 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * The properties that the constructors of {@link ClusterEvents} have no parameter for.
+ * The event settings that are read from the environment, because the constructors of {@link
+ * ClusterEvents} have no parameters for them.
  *
  * @param application the application's name, or null outside a context
- * @param sendToOldMembers whether members without channels get events, or null if their looks
- *     decide
- * @param reactorHooks whether Reactor is hooked, or null if the beans decide
+ * @param sendToOldMembers whether members without channels get events, or null to decide for each
+ *     member by whether it seems to be a Spring application
+ * @param reactorHooks whether to install the Reactor hooks that track reactive transactions, or
+ *     null to decide from the application's beans
  */
 public record EventSettings(
     @Nullable String application,

@@ -26,8 +26,9 @@ public final class EventWriter {
   private final Map<Class<?>, Type> known = new ConcurrentHashMap<>();
 
   /**
-   * Ids count up from one random UUID, because a secure random number for each is slow. It is drawn
-   * here because that reads a file, which a thread that publishes may be forbidden to do.
+   * The base from which event IDs are derived, because a secure random UUID per event is slow. It
+   * is generated up front because that reads a file, which a publishing thread may be forbidden to
+   * do.
    */
   private final UUID firstId = UUID.randomUUID();
 
@@ -51,10 +52,10 @@ public final class EventWriter {
   }
 
   /**
-   * Returns the bytes to send, without the trace or the second form if only that makes them fit.
+   * Encodes a message. If it is too large, the trace is left out, and then the {@code common} form.
    */
   public byte[] encode(EventMessage message, int backlogBytes) {
-    // The channel checks its limits too, but within a transaction only after the commit.
+    // Check the size now. In a transaction, the channel would check it only after the commit.
     int limit = Math.min(maxBytes, channelLimit(backlogBytes));
     var bytes = message.encode();
     if (bytes.length > limit) {
@@ -85,14 +86,17 @@ public final class EventWriter {
         : "three quarters of memberlist.channels.backlog-bytes";
   }
 
-  /** What is looked up once for each class of events. */
+  /** The cached name and codec of one event class. */
   private final class Type {
     private final String name;
     private final ClusterEventCodec codec;
     private final boolean plain;
     private final ReadBackCheck readBack = new ReadBackCheck();
 
-    /** Whether the application's JSON of this plain type has proved to be the common form. */
+    /**
+     * Whether an earlier event showed that the application's mapper writes this type like the
+     * standard mapper, so that later events need to be serialized only once.
+     */
     private volatile boolean standard;
 
     Type(Class<?> type) {

@@ -32,8 +32,8 @@ import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.ClassUtils;
 
 /**
- * The types of cluster events that listeners of an application hear, by the declarations of its
- * beans; none is made for it.
+ * Finds the types of cluster events that an application listens for, from the declarations of its
+ * beans. It creates no bean.
  */
 public final class HeardTypes {
 
@@ -43,8 +43,8 @@ public final class HeardTypes {
   private boolean open;
 
   /**
-   * Looks at all beans, also at those of parents, which hear the same events; of a context also at
-   * listeners that are no beans.
+   * Inspects the beans of the factory and of its parents, which receive the same events. For a
+   * context, it also inspects listeners that are not beans.
    */
   public HeardTypes(@Nullable BeanFactory beans) {
     for (var next = beans;
@@ -64,22 +64,24 @@ public final class HeardTypes {
     }
   }
 
-  /** Those that are named. */
+  /** Returns the cluster event types that listeners declare, directly or by a sealed supertype. */
   public Set<Class<?>> types() {
     return types;
   }
 
-  /** Whether some listener hears more than its declaration names, such as every object. */
+  /**
+   * Returns whether a listener may also accept other types, as a listener for {@code Object} does.
+   */
   public boolean open() {
     return open;
   }
 
-  /** The events of each method that runs only in a transaction, by {@code Class.method}. */
+  /** Returns the event types of each transaction-only listener, keyed by {@code Class.method}. */
   Map<String, List<ResolvableType>> transactional() {
     return transactional;
   }
 
-  /** Whether listeners have been added or removed since this instance was created. */
+  /** Returns whether the number of listeners has changed since this object was created. */
   public boolean isOutdated() {
     return listenerCounts.entrySet().stream()
         .anyMatch(each -> each.getKey().getApplicationListeners().size() != each.getValue());
@@ -89,7 +91,7 @@ public final class HeardTypes {
     try {
       look(beans, name, BeanClasses.of(beans, name));
     } catch (RuntimeException | LinkageError e) {
-      // of a bean that needs a missing library, for example, nothing can be said
+      // Skip a bean that cannot be inspected, for example because a library is missing.
     }
   }
 
@@ -100,7 +102,7 @@ public final class HeardTypes {
     if (ApplicationListener.class.isAssignableFrom(type)) {
       hearAs(
           type.isSynthetic() && beans.containsBeanDefinition(name)
-              ? beans.getMergedBeanDefinition(name).getResolvableType() // a lambda says nothing
+              ? beans.getMergedBeanDefinition(name).getResolvableType() // lambdas lose generics
               : ResolvableType.forClass(type));
     }
     if (AnnotationUtils.isCandidateClass(type, EventListener.class)) {
@@ -151,8 +153,9 @@ public final class HeardTypes {
   }
 
   /**
-   * The samples of Spring are applications like any other, and the lambda of {@code
-   * ApplicationListener.forPayload} listens for an application.
+   * Returns whether a class belongs to Spring itself. Spring's sample applications do not count,
+   * nor does the lambda of {@code ApplicationListener.forPayload}, which wraps an application's
+   * listener.
    */
   public static boolean isOfSpring(Class<?> type) {
     var name = type.getName();

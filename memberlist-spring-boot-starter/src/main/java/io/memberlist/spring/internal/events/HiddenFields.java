@@ -23,7 +23,10 @@ import org.springframework.util.ReflectionUtils;
  */
 final class HiddenFields {
 
-  /** They are known by name, because {@code JsonSerialize} moved between Jackson 2 and 3. */
+  /**
+   * The annotations that may hide a field. They are matched by simple name, because {@code
+   * JsonSerialize} changed its package between Jackson 2 and 3.
+   */
   private static final Set<String> HIDING =
       Set.of(
           "JsonIgnore",

@@ -12,20 +12,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application's own events on their way to its own listeners, which get the original objects.
- * If the listeners fall too far behind, the oldest events are dropped and the listeners are told.
+ * Queues this instance's events for its own listeners, which get the original objects. If the
+ * listeners fall too far behind, the oldest events are dropped and the listeners are told.
  */
 final class LocalEvents {
 
   private static final long MOST_BYTES = DefaultBacklog.bytes();
 
-  /** A publisher that can wait does so above this, until half of it has been delivered. */
+  /** Above this queue size, {@code awaitRoom} blocks until the queue is down to half this size. */
   private static final long ROOM_BYTES = Math.min(512 << 10, MOST_BYTES / 4);
 
-  /** What an event and its entry take on the heap beyond its encoded size, roughly. */
+  /** The approximate heap usage of a queued event, in addition to its encoded size. */
   private static final int OVERHEAD_BYTES = 128;
 
-  /** After so many events, or so long, those of other members get their turn. */
+  /** The most local events to deliver in a row, before those of other members get their turn. */
   private static final int BATCH = 256;
 
   private static final long BATCH_NANOS = 100_000_000;
@@ -90,7 +90,7 @@ final class LocalEvents {
     }
   }
 
-  /** Returns a future for when the listeners have caught up, or null if there is room. */
+  /** Returns a future that completes when the listeners catch up, or null if the queue is short. */
   synchronized @Nullable CompletableFuture<?> whenRoom() {
     if (bytes <= ROOM_BYTES) {
       return null;
@@ -114,7 +114,10 @@ final class LocalEvents {
     return new Channel.Pending(waiting.size(), Duration.ofNanos(waited));
   }
 
-  /** Schedules the delivery anew, since a node that stops forgets its tasks. */
+  /**
+   * Schedules delivery if events are waiting. Call it after a restart too, since a stopping node
+   * drops its tasks.
+   */
   synchronized void resume() {
     scheduled = !waiting.isEmpty();
     if (scheduled) {
@@ -134,7 +137,10 @@ final class LocalEvents {
     }
   }
 
-  /** Delivers the waiting events, up to a time of {@link System#nanoTime}. Call it in turn. */
+  /**
+   * Delivers waiting events until the {@link System#nanoTime} deadline. Call it only from a task or
+   * callback of the channel.
+   */
   void deliverUntil(long end) {
     boolean more = true;
     while (more && end - System.nanoTime() > 0) {

@@ -12,8 +12,8 @@ import org.springframework.context.event.GenericApplicationListener;
 import org.springframework.core.ResolvableType;
 
 /**
- * Warns once for each type if a cluster event is given to Spring's own publisher, which keeps it on
- * this instance. Spring remembers that other types do not concern this listener.
+ * Warns once per type if a cluster event is given to Spring's own publisher, which delivers it only
+ * on this instance. Spring caches the listeners of each type, so other events never get here.
  */
 public final class LocalOnlyWarning implements GenericApplicationListener {
 
@@ -34,13 +34,13 @@ public final class LocalOnlyWarning implements GenericApplicationListener {
     return type.isAnnotationPresent(ClusterEvent.class) && type != CacheEviction.class;
   }
 
-  /** Only the delivering thread knows where an event comes from. */
+  /** Returns false, because only the delivering thread knows where an event comes from. */
   @Override
   public boolean supportsAsyncExecution() {
     return false;
   }
 
-  /** A listener that throws keeps the later ones from being called. */
+  /** Runs this listener first, because an exception from an earlier one would skip it. */
   @Override
   public int getOrder() {
     return HIGHEST_PRECEDENCE;

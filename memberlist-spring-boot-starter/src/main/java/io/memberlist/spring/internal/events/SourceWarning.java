@@ -16,8 +16,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.ClassUtils;
 
 /**
- * Warns once for each type of event that sends a bean as its source. The source is sent all the
- * same, because some events carry their data in it.
+ * Warns once per event type if an {@code ApplicationEvent} has a bean as its source. The source is
+ * still sent, because some events carry their data in it.
  */
 public final class SourceWarning {
 
@@ -31,7 +31,7 @@ public final class SourceWarning {
     this.publisher = publisher;
   }
 
-  /** Checks an event, whose bytes show whether Jackson has been told to leave the source out. */
+  /** Warns if the event's source is a bean, unless its serialized bytes omit the source. */
   public void check(Object event, byte[] bytes) {
     if (event instanceof ApplicationEvent classic
         && classic.getSource() != null // Java's serialization drops it
@@ -48,7 +48,10 @@ public final class SourceWarning {
     }
   }
 
-  /** Goes by the class, because a bean passes {@code this}, while the context has its proxy. */
+  /**
+   * Returns whether the class is that of a bean. Comparing objects would not work, because a bean
+   * passes {@code this} as the source, while the context may hold a proxy.
+   */
   private boolean isBean(Class<?> type) {
     return AnnotatedElementUtils.hasAnnotation(type, Component.class)
         || (!type.getName().startsWith("java.")

@@ -10,12 +10,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Sends events to the other instances of one application, and reports those that find none. A
- * member that announces no name gets the events too, and decides for itself. Thread-safe.
+ * Sends events to the other instances of one application, and reports them as lost if there is
+ * none. Members that announce no application name also get the events, and filter them.
+ * Thread-safe.
  */
 final class TargetApplication {
 
-  /** How long a node that is alone may take to join, before the name is called unknown. */
+  /** How long a node that is alone gets to join, before it warns of an unknown application. */
   private static final Duration TIME_TO_JOIN = Duration.ofSeconds(10);
 
   private final String application;
@@ -58,8 +59,8 @@ final class TargetApplication {
   }
 
   /**
-   * Returns whether there is no instance. That remains open if none has ever been seen, and this
-   * node has yet to join or some member announces no name.
+   * Returns whether the application is known to have no other instance. If none has ever been seen,
+   * this returns false while the node is alone or some member announces no application name.
    */
   private boolean isAbsent() {
     long version = node.membershipVersion();

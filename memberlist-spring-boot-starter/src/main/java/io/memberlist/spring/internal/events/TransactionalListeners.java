@@ -21,7 +21,7 @@ public final class TransactionalListeners {
 
   private TransactionalListeners() {}
 
-  /** Reads the beans' methods only if the application has a transactional listener at all. */
+  /** Logs the warning. The beans are inspected only if there is any transactional listener. */
   public static void check(AbstractApplicationContext context, Supplier<ClusterEventTypes> types) {
     if (!CallerTransaction.PRESENT
         || context.getApplicationListeners().stream()
@@ -56,7 +56,10 @@ public final class TransactionalListeners {
             && hasClusterEvents(type, types));
   }
 
-  /** This may scan the application's packages, which the first event would do otherwise. */
+  /**
+   * Returns whether any cluster event is a subtype of {@code parent}. This may trigger the package
+   * scan that would otherwise run at the first event.
+   */
   private static boolean hasClusterEvents(Class<?> parent, Supplier<ClusterEventTypes> types) {
     try {
       return types.get().known().anyMatch(parent::isAssignableFrom);

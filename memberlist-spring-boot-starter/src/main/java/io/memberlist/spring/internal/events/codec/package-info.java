@@ -1,4 +1,4 @@
-/** What the codecs of cluster events build on. */
+/** Helpers for the codecs of cluster events. */
 @NullMarked
 package io.memberlist.spring.internal.events.codec;
 

@@ -8,19 +8,19 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a cluster event travels to and from versions without channels, inside an ordinary user
+ * The wire format of cluster events for older versions without channels, inside an ordinary user
  * message:
  *
  * <pre> 9d 4d 4c 45 01 | msgpack map {id, origin, at, name, codec, body, common} </pre>
  *
- * @param id unique
+ * @param id the event's unique ID
  * @param origin name of the node that published it
- * @param at when, in milliseconds since 1970
- * @param name of the type
- * @param codec of the body
- * @param body content, as the settings of the origin have it
- * @param common the same as every application reads it; empty if that is the body, null if there is
- *     no such form. Older versions ignore it
+ * @param at when it was published, in milliseconds since 1970
+ * @param name the name of the event type
+ * @param codec the name of the codec that wrote the body
+ * @param body the event, serialized with the publishing application's settings
+ * @param common the event as standard JSON that every application can read; empty if it equals the
+ *     body, null if there is no such form. Older versions ignore it
  */
 public record Envelope(
     String id,
@@ -33,13 +33,16 @@ public record Envelope(
 
   private static final byte[] MAGIC = {(byte) 0x9d, 0x4d, 0x4c, 0x45, 0x01};
 
-  /** The first key of a copy's map, the string "copy", and the type of its value, 16-bit binary. */
+  /**
+   * The MessagePack bytes that begin the extra field of {@link #encodeCopy}: the key "copy" and the
+   * type bin 16.
+   */
   private static final byte[] COPY = {(byte) 0xa4, 'c', 'o', 'p', 'y', (byte) 0xc5};
 
   private static final int LONGEST_TEXT = 1024;
   private static final RecordClusterEventCodec RECORDS = new RecordClusterEventCodec();
 
-  /** Whether a user message is one. */
+  /** Returns whether a user message begins with an envelope's magic bytes. */
   public static boolean isOne(byte[] message) {
     return message.length > MAGIC.length
         && Arrays.equals(message, 0, MAGIC.length, MAGIC, 0, MAGIC.length);
@@ -53,7 +56,7 @@ public record Envelope(
   }
 
   /**
-   * Encodes the copy of an event that also travels on the channel. An extra field, which older
+   * Encodes a copy of an event that is also sent on the channel. An extra field, which older
    * versions skip, marks it as a copy and pads it to the given size.
    */
   public byte[] encodeCopy(int leastBytes) {
@@ -67,7 +70,7 @@ public record Envelope(
     return copy.put(plain, fields, plain.length - fields).array();
   }
 
-  /** Returns whether an envelope is such a copy, which a member with channels already has. */
+  /** Returns whether {@link #encodeCopy} wrote the message. Members with channels ignore copies. */
   public static boolean isCopy(byte[] message) {
     int start = MAGIC.length + 1;
     return message.length >= start + COPY.length
@@ -75,9 +78,9 @@ public record Envelope(
   }
 
   /**
-   * Reads one. Unknown fields are skipped, so that later versions can add some.
+   * Decodes an envelope. Unknown fields are skipped, so that later versions can add some.
    *
-   * @throws RuntimeException if it is not one, whatever is wrong with it
+   * @throws RuntimeException if the message is malformed
    */
   public static Envelope decode(byte[] message) {
     var fields = Arrays.copyOfRange(message, MAGIC.length, message.length);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends messages to members without channels, one stream for each message. Every member with
- * waiting messages has a thread, so that a silent one holds up nobody else. A failed send is
+ * waiting messages has a thread, so that an unresponsive one delays no other. A failed send is
  * repeated, which is safe because those members recognise a duplicate. A member that turns out to
  * be a Go program gets nothing.
  */
@@ -46,12 +46,17 @@ public final class OldMemberQueues {
     this.losses = losses;
   }
 
-  /** The message is built when its turn comes, because it is padded and would take more room. */
+  /**
+   * Queues a message. It is built only when it is sent, so that its padding takes no memory here.
+   */
   public void add(String member, int size, Supplier<byte[]> message) {
     unlessGoProgram(member, size, to -> node.sendReliable(to, message.get()));
   }
 
-  /** Queues an action that holds on to {@code size} bytes, and is repeated if it throws. */
+  /**
+   * Queues an action, which is skipped for a Go program and repeated if it throws. It counts as
+   * {@code size} bytes towards the limit.
+   */
   synchronized void unlessGoProgram(String member, int size, Consumer<Node> action) {
     var sender = senders.get(member);
     if (sender == null) {
@@ -83,7 +88,7 @@ public final class OldMemberQueues {
     }
   }
 
-  /** Drops what is waiting, which ends the threads. */
+  /** Drops all queued messages, which ends the sender threads. */
   public synchronized void close() {
     for (var sender : senders.values()) {
       while (!sender.waiting.isEmpty()) {
@@ -131,7 +136,7 @@ public final class OldMemberQueues {
       }
     }
 
-    /** Returns the entry to send next, or null after retiring this sender. */
+    /** Returns the entry to send next. If none is left, removes this sender and returns null. */
     private @Nullable Entry next(@Nullable Entry sent) {
       synchronized (OldMemberQueues.this) {
         if (sent != null && waiting.peek() == sent) {

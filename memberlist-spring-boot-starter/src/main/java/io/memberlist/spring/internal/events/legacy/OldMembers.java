@@ -24,19 +24,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Exchanges events with applications whose version has no channels. They read and write {@link
- * Envelope}s, and gossip on every small one that is new to them.
+ * Envelope}s, and pass on by gossip every small one that is new to them.
  */
 public final class OldMembers {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  /** Peers choose the names. */
+  /** Limits the set of publisher names, because other members can send any number. */
   private static final int MOST_PUBLISHERS = 10_000;
 
-  /** A larger envelope does not fit into a packet, whatever a member is willing to gossip. */
+  /** The upper bound for the gossip size limit, since a larger envelope fits into no packet. */
   private static final int LARGEST_GOSSIP_BYTES = 1500;
 
-  /** What a member has answered. Another address or incarnation may be another program. */
+  /**
+   * The cached result of checking whether a member is a Go program. It holds only for this address
+   * and incarnation, since another may belong to a different program.
+   */
   private record Identity(String address, long incarnation, boolean go) {
     static Identity of(Node member, boolean go) {
       return new Identity(member.addressText(), member.incarnation(), go);
@@ -48,7 +51,7 @@ public final class OldMembers {
   private final ClusterEventCounts counts;
   private final int gossipBytes;
 
-  /** Only remembers what was received: with a gossip limit of 0 its queue stays empty. */
+  /** Used only to detect duplicates. Its gossip limit is 0, so it never queues anything. */
   private final ClusterBroadcast known;
 
   private final Set<String> publishers = ConcurrentHashMap.newKeySet();
@@ -56,7 +59,12 @@ public final class OldMembers {
   private final AtomicBoolean namedStranger = new AtomicBoolean();
   private final AtomicBoolean namedApplication = new AtomicBoolean();
 
-  /** Takes whether all members without channels get events, or none, or null to decide by looks. */
+  /**
+   * Creates an instance.
+   *
+   * @param send whether members without channels get events, or null to decide for each member by
+   *     whether it seems to be a Spring application
+   */
   public OldMembers(
       ClusterBroadcastOptions options,
       @Nullable Boolean send,
@@ -76,7 +84,8 @@ public final class OldMembers {
   /**
    * Delivers an envelope, unless it is a duplicate.
    *
-   * @param relay gets a new envelope that was gossiped, whose sender relies on others to spread it
+   * @param relay is called with each new envelope that is small enough for gossip, because its
+   *     sender relies on others to spread it
    */
   public void receive(byte[] message, Consumer<byte[]> relay) {
     if (Envelope.isCopy(message) || !known.received(message)) {
@@ -100,9 +109,9 @@ public final class OldMembers {
   }
 
   /**
-   * Returns whether a member without channels looks like an application, and has not turned out to
-   * be a Go program. An application that does not announce its name is known by its events, or by
-   * looking like the local one.
+   * Returns whether a member without channels should get events. A known Go program never does.
+   * Otherwise {@code send-to-old-members} decides if it is set, or else whether the member has
+   * published events or its metadata looks like a Spring application's.
    */
   public boolean isApplication(Node member, Memberlist node) {
     if (Identity.of(member, true).equals(identities.get(member.name()))) {
@@ -125,8 +134,8 @@ public final class OldMembers {
   }
 
   /**
-   * Returns whether a member that looks like an application is a Go program after all. It waits for
-   * the member's answer, unless that is known.
+   * Returns whether a member is a Go program. Unless the result is cached, this queries the member
+   * and blocks until it answers.
    */
   public boolean isGoProgram(Node member, Memberlist node, Fingerprint fingerprint)
       throws IOException {
@@ -146,7 +155,7 @@ public final class OldMembers {
     return known.go;
   }
 
-  /** Encodes a local event, padded so that the member does not gossip it on. */
+  /** Encodes a local event, padded so that it is too large for the receiver to gossip. */
   public byte[] encode(Envelope envelope) {
     return envelope.encodeCopy(gossipBytes + 1);
   }

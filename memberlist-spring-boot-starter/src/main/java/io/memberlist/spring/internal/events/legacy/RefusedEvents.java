@@ -9,13 +9,19 @@ import io.memberlist.spring.internal.events.EventLosses;
 import io.memberlist.spring.internal.events.EventMessage;
 
 /**
- * Handles the events that a member could not take on the channel. An old application gets them in
- * its own format, and an event whose target it was is reported as lost.
+ * Handles the events that a member refused on the channel. Broadcasts are resent in the old format
+ * to applications of older versions. An event addressed to the member or its application is
+ * reported as lost.
  */
 public record RefusedEvents(
     Memberlist node, OldMembers old, OldMemberQueues queues, EventLosses losses) {
 
-  /** Takes whether any event has had a target; until then, a Go member's need not be read. */
+  /**
+   * Resends or reports the messages that a member has refused.
+   *
+   * @param targeted whether any event has been sent to a specific member or application; if not,
+   *     only the messages for older applications need decoding
+   */
   public void take(Node member, Refusal reason, Iterable<byte[]> messages, boolean targeted) {
     boolean application = reason == Refusal.NO_CHANNELS && old.isApplication(member, node);
     if (!application && !targeted) {
