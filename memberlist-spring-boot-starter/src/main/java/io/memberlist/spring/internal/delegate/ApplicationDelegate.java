@@ -8,15 +8,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application's {@link Delegate} bean. A failure fails the start, update or state exchange that
- * needs the result; while messages are sent or received, it is only logged.
+ * Wraps the application's {@link Delegate} bean. An exception from the bean fails the start, update
+ * or state exchange that called it, but is only logged when sending or receiving messages.
  */
 public final class ApplicationDelegate implements Delegate {
 
   private final DelegateBean<Delegate> bean;
   private final List<NodeMessages> handlers;
 
-  /** The handlers take their own messages before the bean sees them. */
+  /** Wraps the bean, which gets only the messages that none of the handlers accepts. */
   ApplicationDelegate(DelegateBean<Delegate> bean, List<NodeMessages> handlers) {
     this.handlers = handlers;
     this.bean = bean;

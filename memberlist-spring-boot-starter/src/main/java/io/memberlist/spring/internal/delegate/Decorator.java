@@ -1,12 +1,12 @@
 package io.memberlist.spring.internal.delegate;
 
 /**
- * Stands in for {@code UnaryOperator} in the type of a bean, which Spring Cloud Stream would take
- * for one of the application's functions. It is generic so that code which was compiled against
- * {@code UnaryOperator.apply} still links.
+ * Replaces {@code UnaryOperator} as a bean type, because Spring Cloud Stream would mistake such a
+ * bean for one of the application's functions. It is generic so that code compiled against {@code
+ * UnaryOperator.apply} still links.
  */
 public interface Decorator<T> {
 
-  /** Returns what takes the place of the target. */
+  /** Returns the object to use instead of the target. */
   T apply(T target);
 }

@@ -25,7 +25,9 @@ final class DelegateBean<T> {
   private int suppressedFailures;
   private long nextLogNanos = System.nanoTime();
 
-  /** Names the target as in the given beans, or by its class if it is not one of them. */
+  /**
+   * Wraps a delegate under its name in {@code beans}, or under its class name if it is not there.
+   */
   DelegateBean(Class<T> type, T target, Map<String, T> beans) {
     this.type = type;
     this.target = target;

@@ -34,13 +34,16 @@ public final class DelegateBeans {
   private final BooleanSupplier ended;
   private final List<SingletonSupplier<?>> lookups = new ArrayList<>();
 
-  /** Takes what tells that the application is closing, and is to hear no more of its node. */
+  /**
+   * Creates an instance. Once {@code ended} returns true, the application is closing and gets no
+   * more membership events, conflicts or messages.
+   */
   public DelegateBeans(ListableBeanFactory beanFactory, BooleanSupplier ended) {
     this.beanFactory = beanFactory;
     this.ended = ended;
   }
 
-  /** Returns whether the calls that only notify a delegate have ended. */
+  /** Returns whether notifications to delegates have ended because the application is closing. */
   public boolean haveEnded() {
     return ended.getAsBoolean();
   }

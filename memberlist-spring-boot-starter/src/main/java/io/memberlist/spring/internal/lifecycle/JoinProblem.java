@@ -14,12 +14,12 @@ import java.util.Map;
 /** Describes a failed attempt to join in terms of the properties that can remedy it. */
 public record JoinProblem(JoinFailure failure, int minSeeds) {
 
-  /** The reason for a seed that answered, but whose members this node rejects. */
+  /** The failure reason for a seed that answered, but whose members this node rejects. */
   public static final String REFUSED =
       "answered, but this node refuses the members there ('memberlist.cidrs-allowed' or an"
           + " AliveDelegate)";
 
-  /** Returns the exception that a fail-fast start ends with. */
+  /** Returns the exception to throw at startup if {@code memberlist.join.fail-fast} is set. */
   MemberlistException exception() {
     var result = failure.result();
     return result.others() > 0
@@ -28,8 +28,9 @@ public record JoinProblem(JoinFailure failure, int minSeeds) {
   }
 
   /**
-   * Returns whether there are no seeds, or they all lead to this node. A name such as localhost may
-   * also stand for a loopback address on which the node does not listen.
+   * Returns whether there are no seeds, or they all lead to this node. Failures on loopback
+   * addresses with this node's port are ignored, because localhost may also resolve to an address
+   * on which the node does not listen.
    */
   boolean namesNobodyElse(int ownPort) {
     var result = failure.result();
@@ -46,7 +47,7 @@ public record JoinProblem(JoinFailure failure, int minSeeds) {
                             && to.getPort() == ownPort));
   }
 
-  /** Returns the reason for each seed. */
+  /** Returns why the attempt failed, for each seed. */
   Map<String, String> reasons() {
     var reasons = new LinkedHashMap<String, String>();
     if (failure.cause() instanceof NoSeedReachableException none) {
@@ -60,7 +61,7 @@ public record JoinProblem(JoinFailure failure, int minSeeds) {
     return reasons;
   }
 
-  /** Returns the reasons for a log line. A name conflict is the same for all seeds. */
+  /** Formats the failure reasons for a log line. A name conflict is stated once, not per seed. */
   String text() {
     if (failure.cause() instanceof NameTakenException) {
       return commonReason();
@@ -72,7 +73,7 @@ public record JoinProblem(JoinFailure failure, int minSeeds) {
     return reasons.isEmpty() ? "no seed is known yet" : reasons.toString();
   }
 
-  /** Returns the reason for the seeds that did not fail on their own. */
+  /** Returns the attempt's overall failure reason, used for seeds that have none of their own. */
   private String commonReason() {
     int answered = failure.result().others();
     if (answered > 0) {
@@ -92,7 +93,10 @@ public record JoinProblem(JoinFailure failure, int minSeeds) {
         : "failed: " + failure.cause().getMessage();
   }
 
-  /** A seed may have several addresses. The port is named unless the seed states it. */
+  /**
+   * Adds a failure to its seed's reasons, of which there may be one per address. The port is
+   * appended unless the seed includes it.
+   */
   private static void addReason(Map<String, String> reasons, SeedFailure failure) {
     var address = failure.address();
     var reason =

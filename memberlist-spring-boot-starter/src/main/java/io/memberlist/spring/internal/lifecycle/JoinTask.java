@@ -40,7 +40,7 @@ public final class JoinTask implements JoinListener {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.join");
 
-  /** A failure that repeats is a warning only at every tenth attempt. */
+  /** A repeated failure is logged as a warning only once in this many attempts. */
   private static final int WARN_EVERY = 10;
 
   /** Seeds that start at the same time as this instance may take this long to answer. */
@@ -118,7 +118,8 @@ public final class JoinTask implements JoinListener {
             .maxRetries(maxRetries)
             .minSeeds(minSeeds)
             .threads(threads);
-    // Quicker attempts would use up a limited number of them sooner than the user has planned.
+    // Retry faster while jobs wait for the join, but only if retries are unlimited: a limited
+    // number would run out sooner than the user planned.
     if (maxRetries == Long.MAX_VALUE) {
       builder.urgentWhile(board::isAwaited);
     }
@@ -141,7 +142,7 @@ public final class JoinTask implements JoinListener {
     }
   }
 
-  /** Interrupts an attempt in progress, and waits for its end, so that no event comes later. */
+  /** Cancels the join and waits for a running attempt to end, so that no join event follows. */
   public synchronized void cancel() {
     cancelled = true;
     attemptEnded();
@@ -164,7 +165,7 @@ public final class JoinTask implements JoinListener {
     }
   }
 
-  /** Waits for the first attempt at the start, and says so if no seed has answered in time. */
+  /** Waits for the first join attempt at startup, and logs if no seed has answered in time. */
   public void awaitFirstAttempt(Duration limit) {
     if (!attemptEndsWithin(limit)
         && limit.compareTo(Duration.ZERO) > 0
@@ -178,8 +179,8 @@ public final class JoinTask implements JoinListener {
   }
 
   /**
-   * Waits until the first attempt has ended in any way, but no longer than the limit. A seed that
-   * is switched off delays the attempt's end, so knowing a member shortens the wait.
+   * Waits up to the limit for the first join attempt to end, and returns whether it has. The wait
+   * is cut short once another member is known, because a seed that is down prolongs the attempt.
    */
   boolean attemptEndsWithin(Duration limit) {
     long start = System.nanoTime();
@@ -199,7 +200,10 @@ public final class JoinTask implements JoinListener {
     return false;
   }
 
-  /** The events that have waited for the attempt are sent before a stop may go on to leave. */
+  /**
+   * Sends the cluster events that were queued for the first attempt, and only then releases waiting
+   * threads, so that a shutdown cannot leave before they are sent.
+   */
   private void attemptEnded() {
     board.attemptEnded();
     attempted.countDown();
@@ -209,7 +213,9 @@ public final class JoinTask implements JoinListener {
     return Objects.requireNonNull(join, "the join has not been started");
   }
 
-  /** The others may have joined this node meanwhile, also after it has given up. */
+  /**
+   * Reports a failed join only while the node is alone, since others may have joined it meanwhile.
+   */
   private List<Problem> problems() {
     var since = failingSince;
     if (since == null || !isCutOff()) {
@@ -219,7 +225,10 @@ public final class JoinTask implements JoinListener {
     return List.of(new Problem(Problem.Code.NOT_JOINED, text + CONSEQUENCE + ".", since));
   }
 
-  /** Once the node has known another member, losing that one does not hold jobs back again. */
+  /**
+   * Returns whether the node is still looking for its cluster, which holds jobs back. It stays
+   * false once another member has been seen, even if that member is lost.
+   */
   private boolean isSearching() {
     if (memberlist.numMembers() > 1) {
       searching = false;

@@ -10,8 +10,8 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Keeps an application without a web server running until its context is closed. All threads of a
- * node are daemons, so the JVM would otherwise exit when {@code main} returns. A job is left to
- * exit, unless {@code memberlist.keep-alive} is set.
+ * node are daemons, so the JVM would otherwise exit when {@code main} returns. A batch job or task
+ * is allowed to exit, unless {@code memberlist.keep-alive} is set.
  */
 public final class KeepAlive implements AutoCloseable {
 
@@ -32,7 +32,9 @@ public final class KeepAlive implements AutoCloseable {
     this.requested = requested;
   }
 
-  /** Starts the thread, except in Spring tests, whose contexts are only closed at JVM exit. */
+  /**
+   * Starts the non-daemon thread, except in Spring tests, whose contexts close only at JVM exit.
+   */
   public synchronized void begin() {
     if (begun || isTest()) {
       return;

@@ -15,11 +15,11 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 
 /**
- * Ends the node's calls to the application when the context closes.
+ * Stops the node from calling the application's listeners and handlers when the context closes.
  *
- * <p>Listeners and handlers get what is queued for them right after the web server has stopped,
- * while executors and connections still work. Background work may queue more, so they are awaited
- * again in the last phase, after which Spring destroys them. The node itself outlives that.
+ * <p>Queued messages are delivered right after the web server has stopped, while executors and
+ * connections still work. Background work may queue more, so the last lifecycle phase waits for the
+ * handlers again, before Spring destroys their beans. The node shuts down after that.
  */
 public final class LastLifecycle
     implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, AopInfrastructureBean {
@@ -28,13 +28,16 @@ public final class LastLifecycle
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.events");
 
-  /** As long as a node that shuts down waits for its delegates. */
+  /** How long to wait for event delegates. A node that shuts down waits just as long. */
   private static final Duration DELEGATE_TIMEOUT = Duration.ofSeconds(3);
 
-  /** For all waits for handlers. With the leave and the shutdown, it fits into Docker's 10 s. */
+  /**
+   * The total time to wait for handlers. Together with leaving and shutting down, it fits into
+   * Docker's 10 s stop timeout.
+   */
   private static final Duration BUDGET = Duration.ofSeconds(6);
 
-  /** The part of the budget that one stuck handler cannot take from the last calls of others. */
+  /** The part of the budget reserved for the last phase, so a stuck handler cannot use it all. */
   private static final Duration FOR_LAST_PHASE = Duration.ofSeconds(1);
 
   private final Memberlist node;
@@ -44,7 +47,7 @@ public final class LastLifecycle
   private volatile Duration budget = BUDGET;
   private volatile boolean running;
 
-  /** Takes what to run before any other lifecycle bean starts, also after a pause. */
+  /** Creates the bean, which runs {@code starting} before other lifecycle beans start or resume. */
   public LastLifecycle(
       Memberlist node,
       ConfigurableApplicationContext context,
@@ -62,7 +65,10 @@ public final class LastLifecycle
     starting.run();
   }
 
-  /** Nobody gossips to a node that has left, but its application may still call others by name. */
+  /**
+   * Keeps the member list current during shutdown. A node that has left gets no gossip, but its
+   * application may still call other services by name.
+   */
   @Override
   public void onApplicationEvent(ContextClosedEvent event) {
     if (event.getApplicationContext() == context && isNodeStarted()) {
@@ -70,7 +76,7 @@ public final class LastLifecycle
     }
   }
 
-  /** Does those steps of a shutdown that must not wait for the application's background work. */
+  /** Runs the shutdown steps that must not wait for the application's background work. */
   public void afterWebServer() {
     users().forEach(NodeUser::afterWebServer);
     LateShutdown.awaitEventDelegate(node, DELEGATE_TIMEOUT);
@@ -94,7 +100,7 @@ public final class LastLifecycle
     var left = LateShutdown.awaitHandlers(node, budget);
     long end = System.nanoTime() + left.toNanos();
     users().forEach(user -> user.beforeDestruction(Duration.ofNanos(end - System.nanoTime())));
-    // Further calls may have begun since the first wait.
+    // Wait again, because handlers may have been called since the first wait.
     if (LateShutdown.awaitHandlers(node, Duration.ofNanos(end - System.nanoTime())).isZero()) {
       giveUp();
     }
@@ -112,7 +118,10 @@ public final class LastLifecycle
     }
   }
 
-  /** Looks at the singletons that exist, because a bean's declared type may hide the interface. */
+  /**
+   * Returns the {@link NodeUser} singletons. It checks the objects, because a bean's declared type
+   * may hide the interface.
+   */
   private Stream<NodeUser> users() {
     var beans = context.getBeanFactory();
     return Stream.of(beans.getSingletonNames())

@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.cloud.CloudPlatform;
 
 /**
- * Warns once of a seed such as {@code localhost} that has been deployed. It suits a laptop, but on
- * a cloud platform each instance takes itself for the first member, and nothing fails.
+ * Warns once if a node on a cloud platform stays alone and all its seeds are loopback addresses.
+ * Such seeds work on a laptop, but in the cloud each instance silently forms a cluster of its own.
  */
 final class LoopbackSeeds {
 
@@ -32,7 +32,9 @@ final class LoopbackSeeds {
     this.afterUsualStart = afterUsualStart;
   }
 
-  /** The warning does not wait for a further attempt, which may come much later or never. */
+  /**
+   * Schedules the warning on a timer, because the next join attempt may come much later or never.
+   */
   void onFailure(List<String> seeds, BooleanSupplier stillAlone) {
     if (scheduled
         || platform == null
@@ -58,7 +60,7 @@ final class LoopbackSeeds {
       HandOff.to(afterUsualStart, warning);
       scheduled = true;
     } catch (NoThreadException e) {
-      // An error here would end the attempts to join. The next failure tries again.
+      // Rethrowing would end the join attempts. The next failed attempt schedules it again.
       log.debug("The warning of loopback seeds is not scheduled yet", e);
     }
   }

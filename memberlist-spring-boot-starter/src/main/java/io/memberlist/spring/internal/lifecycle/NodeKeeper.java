@@ -2,9 +2,11 @@ package io.memberlist.spring.internal.lifecycle;
 
 import io.memberlist.Memberlist;
 
-/** Nothing calls this. It exists because a released class has it among its interfaces. */
+/**
+ * Unused. It remains for compatibility, because the released {@code CacheEvictions} implements it.
+ */
 public interface NodeKeeper {
 
-  /** Returns false, because the node outlives background tasks without a feature's help. */
+  /** Always returns false, since {@link LastDisposable} keeps the node up for background tasks. */
   boolean keepForBackgroundTasks(Memberlist node);
 }

@@ -29,7 +29,7 @@ public final class NodeRestarter {
   private @Nullable Thread restartingThread;
   private CountDownLatch cancelled = new CountDownLatch(1);
 
-  /** Calls {@code start}, which throws if the node cannot start yet. */
+  /** Creates a restarter. The {@code start} action must throw if the node cannot start yet. */
   public NodeRestarter(Backoff retry, Runnable start) {
     this.retry = retry;
     this.start = start;

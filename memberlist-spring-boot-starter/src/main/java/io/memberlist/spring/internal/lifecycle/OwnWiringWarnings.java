@@ -34,7 +34,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 /**
  * Warns of seeds and delegate beans that have no effect, because the application defines its own
  * {@link Memberlist} or {@link Config} bean. It checks once, when the application first accepts
- * traffic. That is after the listeners of {@code ApplicationReadyEvent}, which may join the node.
+ * traffic. That is after the listeners of {@code ApplicationReadyEvent}, which may make the node
+ * join.
  */
 public final class OwnWiringWarnings
     implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
@@ -63,7 +64,7 @@ public final class OwnWiringWarnings
       if (own.describeNodesAndConfigs().isEmpty() || TestMode.isOn(context.getEnvironment())) {
         return;
       }
-      // A mock whose configuration is stubbed still has no status.
+      // Skip mocks. One with a stubbed configuration is recognised by its null status.
       var nodes =
           existing(Memberlist.class)
               .filter(node -> !MockedNodes.isMock(node) && node.status() != null)
@@ -73,13 +74,13 @@ public final class OwnWiringWarnings
         warnOfUnusedSeeds(nodes);
       }
     } catch (RuntimeException e) {
-      // The application's beans may throw, and their message may contain a key.
+      // Log only the class, because an exception from an application bean may quote a key.
       log.debug("Could not look for unused seeds and delegates: {}", e.getClass().getName());
     }
   }
 
   private void warnOfUnusedSeeds(List<Memberlist> nodes) {
-    // The lifecycle bean is what joins. The starter defines it only together with its own node.
+    // MemberlistLifecycle does the joining, and the starter defines it only for its own node.
     if (!isDefined(MemberlistLifecycle.class)
         && nodes.stream().allMatch(node -> node.numMembers() <= 1)
         && hasSeeds()) {
@@ -91,7 +92,10 @@ public final class OwnWiringWarnings
     }
   }
 
-  /** Reads the property too, because with lazy initialization the details may not exist. */
+  /**
+   * Returns whether any seeds are configured. It also reads the property, because with lazy
+   * initialization the connection details bean may not exist yet.
+   */
   private boolean hasSeeds() {
     var seeds =
         Binder.get(context.getEnvironment())
@@ -102,7 +106,8 @@ public final class OwnWiringWarnings
   }
 
   private void warnOfUnusedDelegates(List<Memberlist> nodes) {
-    // The starter's node adds delegates to the Config bean, so only the bean shows what is missing.
+    // If the starter creates the node, check the Config bean itself, because the node's copy has
+    // the starter's delegates added.
     var configs =
         own.describe(Memberlist.class).isEmpty()
             ? existing(Config.class).toList()
@@ -133,7 +138,7 @@ public final class OwnWiringWarnings
     if (configs.isEmpty() || configs.stream().anyMatch(config -> delegate.apply(config) != null)) {
       return List.of();
     }
-    // An application may replace these beans of the starter, which need no place in a Config.
+    // Exclude replacements for these starter beans, which need not be set in a Config.
     return own.describe(kind, MemberlistEventPublisher.class, MemberlistCoordinator.class);
   }
 

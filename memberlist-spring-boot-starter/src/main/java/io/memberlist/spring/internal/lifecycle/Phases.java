@@ -21,14 +21,14 @@ public final class Phases {
 
   /**
    * The node stops after the web server has stopped and STOMP sessions have ended. If the context
-   * is closing, only its events end here, and listeners get what is queued.
+   * is closing, this phase only drains and ends the node's events, and the node stops later.
    */
   public static final int SHUTDOWN = WEB_SERVER - 512;
 
   /** Events are delivered from before the node starts until after it has stopped. */
   public static final int EVENTS = WEB_SERVER - 1024;
 
-  /** A context that closes destroys its beans after this phase, and the node last of all. */
+  /** The last phase to stop. A closing context then destroys its beans, and finally the node. */
   public static final int LAST = Integer.MIN_VALUE;
 
   private Phases() {}

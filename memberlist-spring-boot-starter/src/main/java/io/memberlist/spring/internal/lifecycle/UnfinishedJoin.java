@@ -14,19 +14,22 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
  * Lets an application that stops before it has joined, such as a short job, finish its join. A seed
- * may have accepted the node already, and would take it for failed unless it leaves. Its events
- * need the members too.
+ * may already have accepted the node, and would declare it failed unless it leaves. Also, published
+ * events can be delivered only after the join.
  */
 public final class UnfinishedJoin {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  /** What a timeout of zero means to {@link Memberlist#leave}. */
+  /** The wait if the leave timeout is zero, which {@link Memberlist#leave} treats as 60 s. */
   private static final Duration LONGEST = Duration.ofSeconds(60);
 
   private static final Duration LEAST_FOR_LEAVING = Duration.ofSeconds(1);
 
-  /** The wait if no events depend on it, which is all that a silent seed then adds to the stop. */
+  /**
+   * The wait if no events have been published. It limits how long an unresponsive seed delays
+   * shutdown.
+   */
   private static final Duration WITHOUT_EVENTS = Duration.ofSeconds(2);
 
   private UnfinishedJoin() {}
@@ -34,8 +37,8 @@ public final class UnfinishedJoin {
   /**
    * Waits for the first attempt to join, and reports the events that are lost if it fails.
    *
-   * @param timeout the time for leaving
-   * @param failFast whether the start has waited for the join already
+   * @param timeout the configured leave timeout
+   * @param failFast whether startup has waited for the join already
    * @return the time that is left for leaving
    */
   public static Duration await(
@@ -66,7 +69,7 @@ public final class UnfinishedJoin {
     return left.compareTo(LEAST_FOR_LEAVING) < 0 ? LEAST_FOR_LEAVING : left;
   }
 
-  /** Creates no bean, because the context is closing. */
+  /** Returns the cluster event counters, or null. It creates no bean, as the context is closing. */
   private static @Nullable ClusterEventCounts counts(@Nullable BeanFactory beans) {
     if (beans instanceof ConfigurableListableBeanFactory all) {
       for (var name : all.getBeanNamesForType(ClusterEvents.class, false, false)) {
