@@ -16,8 +16,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
- * Says what this application still does per instance, once there is a second one. Each item is
- * logged once, and each log entry ends with what the {@link Checks} cannot see.
+ * Logs which state and jobs of the application are still per instance, once a second instance
+ * appears. Each item is logged once, and each log entry ends with what the {@link Checks} cannot
+ * detect.
  */
 public final class Advice implements ApplicationListener<ContextRefreshedEvent> {
 
@@ -31,9 +32,9 @@ public final class Advice implements ApplicationListener<ContextRefreshedEvent> 
           + " Check those yourself.";
 
   /**
-   * One thing that the application does per instance.
+   * One finding: something that the application keeps or does separately on each instance.
    *
-   * @param names the jobs, caches or beans concerned, with which the text ends
+   * @param names the jobs, caches or beans concerned, which are also listed at the end of the text
    */
   public record Item(String id, String text, String remedy, List<String> names) {
 
@@ -76,7 +77,10 @@ public final class Advice implements ApplicationListener<ContextRefreshedEvent> 
     }
   }
 
-  /** The node joins before the refresh has ended, and only then does Spring schedule its tasks. */
+  /**
+   * Logs the advice after the refresh. The node joins earlier, but Spring registers its scheduled
+   * tasks only now.
+   */
   @Override
   public void onApplicationEvent(ContextRefreshedEvent event) {
     if (event.getApplicationContext().equals(context)) {
@@ -85,7 +89,7 @@ public final class Advice implements ApplicationListener<ContextRefreshedEvent> 
     }
   }
 
-  /** Instances usually meet before the first login, so the first session is logged by itself. */
+  /** Rechecks at the first HTTP session, which usually comes after the second instance appears. */
   public void servletSessionCreated() {
     if (!servletSessions) {
       servletSessions = true;
@@ -93,13 +97,13 @@ public final class Advice implements ApplicationListener<ContextRefreshedEvent> 
     }
   }
 
-  /** Returns the items as they are now, or none until there has been a second instance. */
+  /** Returns the current findings, or none until a second instance has appeared. */
   public List<Item> items() {
     var current = checks;
     return current == null || !refreshed ? List.of() : current.items();
   }
 
-  /** Returns the closing line, which is no finding, or nothing while no advice is given. */
+  /** Returns the note on what the checks cannot detect, or nothing while no advice is given. */
   public Optional<String> unseen() {
     return checks == null || !refreshed ? Optional.empty() : Optional.of(UNSEEN);
   }

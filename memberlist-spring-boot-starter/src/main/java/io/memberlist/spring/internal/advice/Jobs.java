@@ -32,9 +32,10 @@ import org.springframework.scheduling.config.Task;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Finds the application's jobs that run on every instance. It leaves out those that a guard would
- * break: a bean that asks {@link Ownership} serves its keys on every instance, and a job that runs
- * once after the start would be skipped in a rollout, where no new instance is the coordinator.
+ * Finds the application's jobs that run on every instance. It skips those that must not be limited
+ * to the coordinator: a bean that uses {@link Ownership} serves its keys on every instance, and a
+ * one-time job after startup would be skipped in a rolling update, where no new instance is the
+ * coordinator.
  */
 final class Jobs {
 
@@ -57,7 +58,9 @@ final class Jobs {
     this.own = own;
   }
 
-  /** Returns the {@code @Scheduled} methods without a guard, as {@code Class.method}. */
+  /**
+   * Returns the repeating {@code @Scheduled} methods that run everywhere, as {@code Class.method}.
+   */
   Set<String> unguardedMethods() {
     var names = new TreeSet<String>();
     if (own.existing(ScheduledAnnotationBeanPostProcessor.class).findAny().isPresent()) {
@@ -97,8 +100,8 @@ final class Jobs {
   }
 
   /**
-   * Returns the classes whose tasks Spring lists, and those that have a scheduler, since nobody
-   * lists the tasks that are given to one directly.
+   * Returns the classes that schedule jobs in code. These have a task that Spring lists, or hold a
+   * scheduler, whose directly submitted tasks cannot be listed.
    */
   Set<String> scheduledInCode() {
     var names = new TreeSet<>(withScheduler.obtain());
@@ -114,8 +117,9 @@ final class Jobs {
   }
 
   /**
-   * Spring hides the runnable, and shows only its {@code toString}. That of a {@code @Scheduled}
-   * method is the method's name and nothing more, so it does not match.
+   * Returns the application class of a task, parsed from its {@code toString} because Spring hides
+   * the runnable. The task of a {@code @Scheduled} method prints only the method's name, so it does
+   * not match.
    */
   private Optional<String> ownClassOf(Task task) {
     var text = CLASS_OF_TASK.matcher(task.toString());
@@ -124,7 +128,9 @@ final class Jobs {
         : Optional.empty();
   }
 
-  /** A configurer has its scheduler in order to hand it to Spring. */
+  /**
+   * Returns the bean classes that use a scheduler, except configurers that just pass it to Spring.
+   */
   private Set<String> findClassesWithScheduler() {
     var configurers = own.present(SchedulingConfigurer.class.getName(), STOMP_CONFIGURER);
     return own.stream()

@@ -41,7 +41,10 @@ final class LocalData {
 
   private LocalData() {}
 
-  /** Returns beans by their names, fields as {@code Class.field}, and cache managers by class. */
+  /**
+   * Returns the application's caches that get no evictions from other instances: beans by name,
+   * fields as {@code Class.field}, and cache managers by class.
+   */
   static Set<String> ownCaches(ConfigurableListableBeanFactory beans, OwnBeans own) {
     var names = new TreeSet<String>();
     for (var type : own.present(CACHE_TYPES)) {
@@ -63,7 +66,10 @@ final class LocalData {
     return names;
   }
 
-  /** A manager that extends one of another library, such as Redis's, has its entries there. */
+  /**
+   * Returns whether the type is a cache manager that keeps its entries in this process. One that
+   * extends another library's manager, such as Redis's, is assumed not to.
+   */
   private static boolean isLocalManager(Class<?> type, OwnBeans own) {
     return CacheManager.class.isAssignableFrom(type)
         && Stream.<Class<?>>iterate(type.getSuperclass(), Objects::nonNull, Class::getSuperclass)
@@ -71,7 +77,9 @@ final class LocalData {
             .allMatch(parent -> PLAIN_PARENT.matcher(parent).lookingAt() || own.isOwnClass(parent));
   }
 
-  /** Cache eviction covers a cache that the application has handed to one of Spring's managers. */
+  /**
+   * Returns the native caches that belong to a {@code CacheManager}, which cache eviction covers.
+   */
   private static Set<Object> behindCacheManagers(
       ConfigurableListableBeanFactory beans, OwnBeans own) {
     return own.existing(CacheManager.class)
@@ -82,12 +90,12 @@ final class LocalData {
         .collect(toCollection(() -> Collections.newSetFromMap(new IdentityHashMap<>())));
   }
 
-  /** Returns the beans' names, and never a URL, which may hold a password. */
+  /** Returns the bean names of embedded data sources, not their URLs, which may hold passwords. */
   static Set<String> embeddedDatabases(
       ConfigurableListableBeanFactory beans, OwnBeans own, Environment environment) {
     var names = own.existing(DataSource.class).toList();
     var builtBySpring = own.present(EMBEDDED_DATABASE);
-    // A proxy hides the URL, but the only data source is the one that Spring Boot has configured.
+    // A proxy may hide the URL. If there is only one data source, fall back on the configured URL.
     var configured = names.size() == 1 ? environment.getProperty("spring.datasource.url", "") : "";
     var embedded = new TreeSet<String>();
     for (var name : names) {
@@ -101,12 +109,12 @@ final class LocalData {
   }
 
   /**
-   * Asks the getter that pools and drivers have. Only a connection could tell for every data
-   * source, but waiting for one might take half a minute.
+   * Returns the JDBC URL from a getter that pools and drivers commonly have. Opening a connection
+   * would work for every data source, but might block for half a minute.
    */
   private static String urlOf(Object source, String otherwise) {
     if (source instanceof Advised proxy && !proxy.getTargetSource().isStatic()) {
-      return otherwise; // Any call may create a target, as behind a scoped proxy.
+      return otherwise; // A call to a scoped or lazy proxy might create its target.
     }
     return Stream.of("getJdbcUrl", "getUrl", "getURL")
         .map(getter -> ClassUtils.getMethodIfAvailable(source.getClass(), getter))

@@ -17,7 +17,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Tells the application's own beans from those of libraries. Their classes are read once. */
+/** Distinguishes the application's beans from those of libraries. Their classes are read once. */
 final class OwnBeans {
 
   /** A bean of one of the application's classes, without the fields that a library declares. */
@@ -34,7 +34,7 @@ final class OwnBeans {
 
   OwnBeans(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
-    // The other modules of com.acme.shop are usually its neighbours in com.acme.
+    // Use the parent package, since the other modules of com.acme.shop are usually in com.acme.
     packages =
         AutoConfigurationPackages.has(beans)
             ? AutoConfigurationPackages.get(beans).stream()
@@ -43,7 +43,7 @@ final class OwnBeans {
             : List.of();
   }
 
-  /** Returns a class's simple name, and for a lambda or an anonymous class that of its owner. */
+  /** Returns a class's simple name, or the enclosing class's for a lambda or anonymous class. */
   static String shortName(String className) {
     return className.replaceFirst("\\$[$\\d].*", "").replaceFirst(".*[.$]", "");
   }
@@ -57,7 +57,7 @@ final class OwnBeans {
         || stream().anyMatch(bean -> (name + "$").startsWith(bean.type.getName() + "$"));
   }
 
-  /** Returns false for a bean of any type that a library's {@code @Bean} method defines. */
+  /** Returns true unless a library's {@code @Bean} method defines the bean. */
   boolean isDefinedByApplication(String name) {
     var method =
         beans.containsBeanDefinition(name)
@@ -67,7 +67,7 @@ final class OwnBeans {
     return method == null || isOwnClass(method.getDeclaringClassName());
   }
 
-  /** Returns whether the bean has a field of the type or of a provider of it, or was given one. */
+  /** Returns whether the bean has a field of the type or a provider of it, or had one injected. */
   boolean uses(Bean bean, Class<?> type) {
     var fields =
         bean.fields.stream()
@@ -81,7 +81,7 @@ final class OwnBeans {
     return Stream.concat(fields, injected).anyMatch(type::isAssignableFrom);
   }
 
-  /** Returns those of the classes that the application has on its class path. */
+  /** Loads the named classes, skipping those that are not on the class path. */
   List<Class<?>> present(String... classNames) {
     var loader = beans.getBeanClassLoader();
     return Stream.of(classNames)
@@ -90,7 +90,7 @@ final class OwnBeans {
         .toList();
   }
 
-  /** Returns the names of the beans of a type that exist already, a library's included. */
+  /** Returns the names of the existing singletons of a type, including those of libraries. */
   Stream<String> existing(Class<?> type) {
     return Stream.of(beans.getBeanNamesForType(type, false, false))
         .filter(beans::containsSingleton);
@@ -107,7 +107,7 @@ final class OwnBeans {
           found.add(new Bean(name, type, List.of(methods), fieldsOf(type)));
         }
       } catch (RuntimeException | LinkageError e) {
-        // Its members mention a class that is missing, so Spring has not read them either.
+        // Skip a bean whose class refers to a missing class. Spring cannot inspect it either.
       }
     }
     return found;
@@ -130,13 +130,19 @@ final class OwnBeans {
     return fields;
   }
 
-  /** The names of the starter's beans begin with "memberlist". */
+  /**
+   * Returns whether a bean is the application's: it was found by component scanning, or is in the
+   * application's packages and not named like the starter's beans.
+   */
   private boolean isOwn(String name, Class<?> type) {
     return (isInOwnPackage(type.getName()) && !name.startsWith("memberlist"))
         || beans.getBeanDefinition(name) instanceof ScannedGenericBeanDefinition;
   }
 
-  /** If the application's package is unknown, any class but Spring's may be its own. */
+  /**
+   * Returns whether a class is in the application's packages. If those are unknown, every class
+   * except Spring's counts.
+   */
   private boolean isInOwnPackage(String className) {
     return (packages.isEmpty() && !className.startsWith("org.springframework."))
         || !className.contains(".")

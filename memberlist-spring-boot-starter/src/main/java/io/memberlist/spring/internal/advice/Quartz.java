@@ -12,7 +12,7 @@ import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ReflectionUtils;
 
-/** Finds Quartz's schedulers. It is no dependency of the starter, so it is called by name. */
+/** Finds unclustered Quartz schedulers. It uses reflection, since Quartz is not a dependency. */
 final class Quartz {
 
   private final BeanFactory beans;
@@ -27,7 +27,7 @@ final class Quartz {
     this.firstJobAdded = firstJobAdded;
   }
 
-  /** Returns the bean names of the schedulers that have had a job and are not clustered. */
+  /** Returns the bean names of unclustered schedulers that are persistent or have had a job. */
   Set<String> unclustered() {
     var names = new TreeSet<String>();
     for (var type : own.present("org.quartz.Scheduler")) {
@@ -43,7 +43,7 @@ final class Quartz {
       return false;
     }
     if (get(metaData.getClass(), metaData, "isJobStoreSupportsPersistence").equals(true)) {
-      return true; // Asking for its jobs would need a connection.
+      return true; // Assume that it has jobs, since asking would need a database connection.
     }
     if (watched.add(name)) {
       watch(type, scheduler, name);
@@ -51,7 +51,7 @@ final class Quartz {
     return used.contains(name) || !((List<?>) get(type, scheduler, "getJobGroupNames")).isEmpty();
   }
 
-  /** Instances usually meet before a request adds the first job. */
+  /** Listens for the scheduler's first job, which may be added after the advice has been logged. */
   private void watch(Class<?> type, Object scheduler, String name) {
     InvocationHandler handler =
         (proxy, method, arguments) -> {

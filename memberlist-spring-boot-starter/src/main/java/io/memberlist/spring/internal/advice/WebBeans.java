@@ -30,7 +30,7 @@ final class WebBeans {
 
   private WebBeans() {}
 
-  /** Spring Session tells the container's listeners of its own sessions. */
+  /** Returns whether Spring Session is in use, whose sessions also reach the servlet listeners. */
   static boolean hasSpringSession(ConfigurableListableBeanFactory beans) {
     return beans.containsBean("springSessionRepositoryFilter");
   }
@@ -78,7 +78,9 @@ final class WebBeans {
     return names;
   }
 
-  /** The type may also be the body of a {@code ResponseEntity}. */
+  /**
+   * Returns whether the method returns the type, or a wrapper such as {@code ResponseEntity} of it.
+   */
   private static boolean returns(Method method, Class<?> type) {
     var result = ResolvableType.forMethodReturnType(method);
     return type.isAssignableFrom(result.toClass())

@@ -1,5 +1,5 @@
 /**
- * Finds what an application still does per instance.
+ * Finds the state and jobs that an application still keeps separately on each instance.
  *
  * <p>{@code Advice} decides when the advice is logged, and {@code Checks} lists what it looks for
  * and what it says. {@code Jobs}, {@code LocalData} and {@code WebBeans} inspect the beans, and

@@ -18,19 +18,19 @@ import org.springframework.messaging.support.MessageBuilder;
 
 /**
  * Writes an event as the JSON that a broker would carry, and reads it with the bus's converter,
- * which knows only the types that were scanned. An acknowledgement has a form of its own, because
- * reading its JSON would load the class that it names.
+ * which knows only the types that were scanned. Acknowledgements use MessagePack instead, because
+ * reading their JSON would load whatever class it names.
  */
 public final class BusCodec {
 
-  /** Jackson writes the type first, and obeys the first that it reads. */
+  /** Matches a leading {@code type} field. Jackson writes it first, and uses the first it reads. */
   private static final Pattern TYPE =
       Pattern.compile("\\s*\\{\\s*\"type\"\\s*:\\s*\"([^\"\\\\]*)\"");
 
   private final ClusterEventCodec json;
   private final MessageConverter converter;
 
-  /** The types that this instance has written or read, which an acknowledgement can name. */
+  /** The event classes written or read so far. Names in acknowledgements resolve only to these. */
   private final Map<String, Class<? extends RemoteApplicationEvent>> seen =
       new ConcurrentHashMap<>();
 

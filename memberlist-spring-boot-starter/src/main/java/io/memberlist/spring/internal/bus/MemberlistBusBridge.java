@@ -32,9 +32,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Gives each event to all members on its bus, as a broker would. That includes the sender, which
- * acknowledges and traces its own events when they come back. Each receiver matches the destination
- * itself.
+ * Sends each Spring Cloud Bus event to all members on the same bus, as a broker would. That
+ * includes the sender, which acknowledges and traces its own events when they come back. Each
+ * receiver matches the destination itself.
  */
 public final class MemberlistBusBridge
     implements BusBridge, FeatureStatus, NodeUser, AutoCloseable {
@@ -51,7 +51,7 @@ public final class MemberlistBusBridge
   private final Losses losses = new Losses("Bus");
   private final RelayChannel channel;
 
-  /** Opens the channel, or fails the start if anybody could send on it. */
+  /** Opens the channel, or fails startup if the node would accept messages from anybody. */
   public MemberlistBusBridge(
       Memberlist node,
       ConfigurableApplicationContext context,
@@ -69,7 +69,10 @@ public final class MemberlistBusBridge
         new RelayChannel(node, channelOf(destination), member -> true, key, losses, this::received);
   }
 
-  /** Each destination is a bus of its own. A hash fits any name into that of a channel. */
+  /**
+   * Returns the channel name for a bus destination. A custom destination is hashed, so that any
+   * name gives a valid channel name.
+   */
   static String channelOf(String destination) {
     return destination.equals(BusConstants.DESTINATION)
         ? "memberlist.bus"
@@ -100,7 +103,8 @@ public final class MemberlistBusBridge
       throw new IOException(unknown.getTypeInfo() + " is not in a @RemoteApplicationEventScan");
     }
     if (!own && matcher.isFromSelf(event)) {
-      // Two instances have the same id. The bus would drop the event, or else send it again.
+      // Two instances have the same bus ID. Make the origin unique, or the bus would mistake the
+      // event for its own and drop or resend it.
       ReflectionUtils.makeAccessible(ORIGIN);
       ReflectionUtils.setField(ORIGIN, event, event.getOriginService() + "@" + sender);
     }

@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Locale;
 import java.util.Map;
 
-/** Publishes the losses of one relay. */
+/** Exposes one relay's loss counts as Micrometer counters. */
 public record LossMeters(Losses losses, Map<String, String> labels) implements MeterBinder {
 
   @Override

@@ -8,10 +8,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Counts and logs what a relay could not deliver. */
+/** Counts and logs the messages that a relay could not deliver. */
 public final class Losses {
 
-  /** Why something was lost. */
+  /** The reason why a message was lost. */
   public enum Reason {
     TOO_LARGE,
     UNSENT,
@@ -32,7 +32,7 @@ public final class Losses {
   private final AtomicLongArray counts = new AtomicLongArray(Reason.values().length);
   private final AtomicLongArray loggedAt = new AtomicLongArray(Reason.values().length);
 
-  /** Creates the counts of the relay of that name. */
+  /** Creates the counters. The relay's name appears in log lines and meter tags. */
   public Losses(String relay) {
     this.relay = relay;
   }

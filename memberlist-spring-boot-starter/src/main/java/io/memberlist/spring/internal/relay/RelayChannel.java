@@ -16,16 +16,22 @@ import java.util.function.Predicate;
 import org.msgpack.core.MessagePackException;
 import org.slf4j.event.Level;
 
-/** A channel that accepts only verified messages, and accounts for every loss. */
+/**
+ * A relay's channel. It counts lost messages, and ignores received ones unless the {@link
+ * KeyRequirement} is met.
+ */
 public final class RelayChannel implements AutoCloseable {
 
-  /** The relay's side of the channel. */
+  /** The callbacks that a relay implements to receive messages. */
   public interface Receiver {
 
     /** Handles a message, or throws if it cannot be read. */
     void received(String sender, byte[] message) throws IOException;
 
-    /** Returns whether it is a loss that this member does not have the channel. */
+    /**
+     * Returns whether the member should have this channel, so that messages it refuses count as
+     * lost.
+     */
     default boolean isExpected(Node member) {
       return false;
     }
@@ -54,13 +60,13 @@ public final class RelayChannel implements AutoCloseable {
   }
 
   /**
-   * Sends a message. A failure is counted instead of thrown, so that this instance still gets it.
+   * Sends a message. A failure is counted instead of thrown, so that local delivery can go on.
    *
    * @param subject names the message in the log
    */
   public void send(byte[] message, String subject) {
     if (mocked) {
-      return; // There is no other instance that could miss it.
+      return; // A mock node has no other instances, so nothing is lost.
     }
     try {
       audience.send(message);
@@ -71,7 +77,7 @@ public final class RelayChannel implements AutoCloseable {
     }
   }
 
-  /** Discards what arrives from now on, and goes on sending. */
+  /** Discards incoming messages from now on. Sending still works. */
   public void stopReceiving() {
     receiving.set(false);
   }
@@ -105,13 +111,16 @@ public final class RelayChannel implements AutoCloseable {
       }
     }
 
-    /** A gap is only logged, which the failure of the member already is. */
+    /** Returns false, because a gap would only be logged, and the member's failure already is. */
     @Override
     public boolean maySend(Node member) {
       return false;
     }
 
-    /** Nobody tells a node that has left of later stops, so it mistakes them for failures. */
+    /**
+     * Counts a gap. After this node has left, it mistakes other members' shutdowns for failures, so
+     * those are logged only at INFO.
+     */
     @Override
     public void missed(Gap gap) {
       boolean expected =

@@ -56,7 +56,7 @@ final class HandlerMethod implements RequestHandler<Object, CompletionStage<Obje
       result = ResolvableType.forClass(ClassUtils.resolvePrimitiveIfNecessary(returned.toClass()));
     }
     var expected = Payloads.answerOf(requestType);
-    // A request that declares no answer is refused with its own reason.
+    // A request without a declared answer type is rejected later, by Payloads.typeOf.
     if (expected.toClass() != Object.class && !expected.isAssignableFrom(result)) {
       throw new IllegalArgumentException(
           "it returns %s, but %s is answered by %s, or by a CompletionStage or Mono of that"
@@ -94,10 +94,10 @@ final class HandlerMethod implements RequestHandler<Object, CompletionStage<Obje
     return name;
   }
 
-  /** Is loaded only if a handler uses Reactor, which may be absent. */
+  /** Isolates the use of Reactor, an optional dependency, so it is loaded only when needed. */
   private static final class Monos {
 
-    /** Cancels the subscription when no asker can be waiting any more. */
+    /** Subscribes, and cancels the subscription after the longest possible request timeout. */
     static CompletionStage<Object> subscribe(Object mono) {
       return ((Mono<?>) mono).cast(Object.class).timeout(RequestLimits.MAX_TIMEOUT).toFuture();
     }

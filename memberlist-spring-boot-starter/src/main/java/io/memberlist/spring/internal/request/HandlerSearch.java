@@ -21,7 +21,7 @@ public final class HandlerSearch {
 
   private HandlerSearch() {}
 
-  /** Opens the node's requests if a bean has a handler, even if that bean is lazy. */
+  /** Registers all handler methods, even those of lazy beans, with {@link NodeRequests}. */
   public static void registerHandlersIfAny(ApplicationContext context) {
     if (!(context.getAutowireCapableBeanFactory()
         instanceof ConfigurableListableBeanFactory beans)) {

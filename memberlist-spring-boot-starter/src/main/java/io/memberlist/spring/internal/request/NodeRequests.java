@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
-/** The requests of the application's node, with their types and handlers. */
+/** Holds the node's {@link Requests} service, with the request types and handler methods. */
 public final class NodeRequests implements NodeUser, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.requests");
@@ -78,7 +78,7 @@ public final class NodeRequests implements NodeUser, AutoCloseable {
     return limits;
   }
 
-  /** Returns the name that this instance announces, or else the one that it would announce. */
+  /** Returns the application name that this instance announces, or else the configured one. */
   public String application() {
     return node.node(node.config().name())
         .map(self -> self.tags().get(ServiceTags.APP))
@@ -103,8 +103,9 @@ public final class NodeRequests implements NodeUser, AutoCloseable {
   }
 
   /**
-   * A request cannot be discarded by another application as an event can. So a member without a
-   * name is asked only if this instance has none either, and shares its coordinator with it.
+   * Returns whether a member is an instance of the application. Unlike an event, a request is not
+   * filtered by its receiver. So a member without an application name counts only if this instance
+   * has none either, and both share a coordinator.
    */
   private boolean runs(Node member, String application) {
     return switch (ApplicationInstances.match(application, member)) {
@@ -131,7 +132,7 @@ public final class NodeRequests implements NodeUser, AutoCloseable {
     return types.computeIfAbsent(request, payloads::typeOf);
   }
 
-  /** Lets a method answer, or fails the start with the reason why it cannot. */
+  /** Registers a handler method, or fails startup with the reason why it is invalid. */
   public void register(String beanName, Object bean, Method method) {
     var name =
         "%s.%s of bean '%s'"
@@ -145,7 +146,7 @@ public final class NodeRequests implements NodeUser, AutoCloseable {
             "request '%s' can have only one handler, and %s answers it already"
                 .formatted(type.name(), other));
       }
-      // Without an answer, the asker reports this instance as missing, like any that has stopped.
+      // During shutdown, never answer, so that the asker reports this instance as missing.
       requests.handleAsync(
           type,
           (asker, request) ->

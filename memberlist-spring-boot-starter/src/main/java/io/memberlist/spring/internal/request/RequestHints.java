@@ -19,8 +19,8 @@ import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.util.ClassUtils;
 
 /**
- * Lets a native image call handlers, and read and write their requests and answers. Requests that
- * the application only sends are looked for in its packages.
+ * Registers native image hints for handlers, requests and answers. It scans the application's
+ * packages for requests that are only sent, and so appear in no handler.
  */
 public final class RequestHints
     implements ReflectiveProcessor, BeanFactoryInitializationAotProcessor {

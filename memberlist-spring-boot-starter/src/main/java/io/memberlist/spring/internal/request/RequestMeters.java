@@ -9,12 +9,12 @@ import java.util.Arrays;
 import java.util.Locale;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** The meters of an application that asks or answers. */
+/** The meters of an application that sends or answers requests. */
 final class RequestMeters {
 
   private RequestMeters() {}
 
-  /** Registers the meters, and returns what removes them. */
+  /** Registers the meters, and returns an action that removes them. */
   static Runnable register(Requests requests, ConfigurableApplicationContext context) {
     return FeatureMeters.register(
             context,

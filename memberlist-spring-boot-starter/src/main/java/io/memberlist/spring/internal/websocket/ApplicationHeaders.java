@@ -15,12 +15,12 @@ import org.slf4j.LoggerFactory;
 import org.springframework.messaging.MessageHeaders;
 import org.springframework.messaging.support.NativeMessageHeaderAccessor;
 
-/** Picks the headers that the application has set on a message and that can travel. */
+/** Selects a message's application-defined headers that can be sent to other instances. */
 final class ApplicationHeaders {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  /** Only an application that generates the names of its headers has more. */
+  /** Limits the header names that are warned about, in case an application generates them. */
   private static final int MAX_WARNINGS = 100;
 
   private static final Pattern SPRING_PREFIX = Pattern.compile("(simp|stomp)[A-Z]");

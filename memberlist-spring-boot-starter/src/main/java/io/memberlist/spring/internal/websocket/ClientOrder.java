@@ -13,9 +13,9 @@ import org.springframework.messaging.support.ChannelInterceptor;
 import org.springframework.messaging.support.InterceptableChannel;
 
 /**
- * Gives a client's messages to the broker in order, although a pool of threads handles them.
- * Spring's {@code preserveReceiveOrder} would also make the client's calls of controllers wait for
- * each other, and hide the errors of interceptors from it.
+ * Passes a client's messages to the broker in order, although a thread pool handles them. Spring's
+ * {@code preserveReceiveOrder} is not used, because it would also serialize the client's controller
+ * calls, and hide interceptor errors from the client.
  */
 final class ClientOrder implements ChannelInterceptor {
 
@@ -49,12 +49,12 @@ final class ClientOrder implements ChannelInterceptor {
       Message<?> message, MessageChannel channel, boolean sent, @Nullable Exception failure) {
     var pending = sent ? null : pending(message);
     if (pending != null) {
-      pending.messages.remove(message); // The pool has rejected it.
+      pending.messages.remove(message); // The thread pool has rejected the message.
     }
   }
 
   /**
-   * Handles the waiting messages of this one's session, unless another thread is doing so.
+   * Handles the queued messages of the given message's session, unless another thread is doing so.
    *
    * @return false if the message was never queued
    */
@@ -77,7 +77,7 @@ final class ClientOrder implements ChannelInterceptor {
     var headers = message.getHeaders();
     var session = SimpMessageHeaderAccessor.getSessionAttributes(headers);
     var interceptors = inbound.getInterceptors();
-    // An interceptor behind this one could still change or reject what has been queued.
+    // Queue only as the last interceptor, since a later one could change or reject the message.
     boolean isLast = interceptors.get(interceptors.size() - 1).equals(this);
     return session != null
             && isLast

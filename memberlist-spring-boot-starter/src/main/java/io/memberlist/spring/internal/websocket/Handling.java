@@ -17,9 +17,9 @@ import org.springframework.messaging.support.ExecutorChannelInterceptor;
 import org.springframework.messaging.support.InterceptableChannel;
 
 /**
- * Takes a channel's messages on their way to the broker, and calls the channel's other interceptors
- * as the channel would. So the relay gets just what they let through, even from one that is added
- * later, and {@link ClientOrder} can choose which message is next.
+ * Intercepts a channel's messages on their way to the broker, and calls the channel's other
+ * interceptors itself. That way the relay gets only the messages that all interceptors accept,
+ * including those added later, and {@link ClientOrder} can choose which message is next.
  */
 final class Handling implements ExecutorChannelInterceptor {
 
@@ -42,7 +42,7 @@ final class Handling implements ExecutorChannelInterceptor {
     this.inbound = inbound;
   }
 
-  /** Lets {@code relay} call the broker's handlers with what the application sends. */
+  /** Routes the application's messages through {@code relay}, which calls the broker's handlers. */
   static void ofBrokerChannel(
       AbstractBrokerMessageHandler broker,
       LocalBroker local,
@@ -50,7 +50,7 @@ final class Handling implements ExecutorChannelInterceptor {
     new Handling(broker.getBrokerChannel(), local, relay, false).install();
   }
 
-  /** Lets {@code relay} call the broker's handlers with what clients send. */
+  /** Routes the clients' messages through {@code relay}, which calls the broker's handlers. */
   static void ofInboundChannel(
       AbstractBrokerMessageHandler broker,
       LocalBroker local,
@@ -64,7 +64,10 @@ final class Handling implements ExecutorChannelInterceptor {
     handling.install();
   }
 
-  /** An interceptor that is added at an index would still be the last in {@code beforeHandle}. */
+  /**
+   * Makes this the first interceptor. It replaces the whole list, because an interceptor that is
+   * added at an index would still run last in {@code beforeHandle}.
+   */
   private void install() {
     var interceptors = new ArrayList<>(((InterceptableChannel) channel).getInterceptors());
     interceptors.add(0, this);
@@ -92,7 +95,10 @@ final class Handling implements ExecutorChannelInterceptor {
     return null;
   }
 
-  /** A failure must not hold up the messages behind it, and has no caller to go to. */
+  /**
+   * Passes a queued message to the handlers. A failure is only logged, because it has no caller to
+   * go to and must not block later messages.
+   */
   private void handleQueued(Message<?> message) {
     for (var handler : local.handlers()) {
       try {

@@ -52,10 +52,13 @@ final class LocalBroker {
     }
   }
 
-  /** Bypasses the broker channel, whose interceptors have seen the message where it was sent. */
+  /**
+   * Delivers a message from another instance. It bypasses the broker channel, because the
+   * interceptors have already run on the sending instance.
+   */
   void deliver(Message<?> message, Recipient recipient) {
     var session = recipient.session();
-    // Spring gives a message for a session that it does not know to all sessions of the user.
+    // Drop a message for an unknown session, which Spring would give to all of the user's sessions.
     if (session != null && !(sessions.contains(session) && isAddressed(session, message))) {
       return;
     }
@@ -67,14 +70,14 @@ final class LocalBroker {
     }
   }
 
-  /** Returns those that can give a message to subscribers. */
+  /** Returns the handlers that deliver messages to subscribers. */
   List<MessageHandler> handlers() {
     return List.of(broker, users);
   }
 
   /**
-   * Returns who on the other instances gets a message that a handler is about to get here, or null
-   * for nobody. If that is one session, the handler here must not get the message.
+   * Returns who should get the message on other instances, or null for nobody. If that is a single
+   * session, the session is not local, and the local handler must not get the message.
    */
   @Nullable Recipient recipient(Message<?> message, MessageHandler handler) {
     var headers = message.getHeaders();
@@ -84,7 +87,7 @@ final class LocalBroker {
     }
     boolean toUser = destination.startsWith(userPrefix);
     var prefixes = broker.getDestinationPrefixes();
-    // With the prefix "/user", the broker serves such a destination as well, like any topic.
+    // A broker that is configured with the prefix "/user" also serves user destinations as topics.
     boolean toTopic =
         prefixes.isEmpty() ? !toUser : prefixes.stream().anyMatch(destination::startsWith);
     if (handler.equals(broker)) {
@@ -105,7 +108,10 @@ final class LocalBroker {
     return toTopic ? Recipient.USERS : Recipient.ALL;
   }
 
-  /** Spring throws an exception for a user destination that ends with the name. */
+  /**
+   * Returns whether the destination has the user prefix, a user name and a further path. Spring
+   * throws an exception if that path is missing.
+   */
   private boolean namesUser(Message<?> message) {
     var destination = SimpMessageHeaderAccessor.getDestination(message.getHeaders());
     return destination != null
@@ -113,7 +119,10 @@ final class LocalBroker {
         && destination.indexOf('/', userPrefix.length()) > 0;
   }
 
-  /** What a client has sent, and a controller's reply to it, can outlive the session. */
+  /**
+   * Returns whether the session is or was on this instance. The headers are checked too, because a
+   * client's message and a controller's reply can outlive the session.
+   */
   private boolean isOrWasHere(String session, MessageHeaders headers) {
     return sessions.contains(session)
         || SimpMessageHeaderAccessor.getSessionAttributes(headers) != null
@@ -131,7 +140,10 @@ final class LocalBroker {
     return name.equals(session) || (user != null && user.getSession(session) != null);
   }
 
-  /** A controller's reply names its method, which tells this even after the session has ended. */
+  /**
+   * Returns whether the hint shows a reply from {@code @SendToUser(broadcast = false)}. This works
+   * even after the session has ended.
+   */
   private static boolean isReplyToOneSession(@Nullable Object hint) {
     if (!(hint instanceof MethodParameter reply)) {
       return false;

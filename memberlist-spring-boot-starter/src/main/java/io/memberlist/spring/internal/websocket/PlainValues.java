@@ -28,8 +28,8 @@ import org.msgpack.core.MessagePacker;
 import org.msgpack.core.MessageUnpacker;
 
 /**
- * Writes the values of headers so that they are read as equal values of the same type. Each is a
- * tag and its text or elements. No class is loaded because a message names it.
+ * Encodes header values so that they decode to equal values of the same type. Each is written as a
+ * type tag and its text or elements. A message can never cause a class to be loaded by name.
  */
 final class PlainValues {
 
@@ -41,7 +41,7 @@ final class PlainValues {
   private static final int SET = -2;
   private static final int MAP = -3;
 
-  /** The index is the tag, so new types go to the end. */
+  /** The supported scalar types. A type's index is its tag on the wire, so append new ones. */
   private static final List<Scalar> SCALARS =
       List.of(
           new Scalar(String.class, text -> text),

@@ -16,14 +16,14 @@ import org.springframework.messaging.support.MessageBuilder;
 import org.springframework.messaging.support.MessageHeaderAccessor;
 
 /**
- * Switches on the broker's {@code preservePublishOrder}, without which a pool of threads writes to
- * each client in any order. Spring then keeps the task that releases a client's next message in a
- * header, so an outbound interceptor that builds a new message would stop that client for good. Two
- * interceptors around the application's put the header back.
+ * Switches on the broker's {@code preservePublishOrder}, without which messages may reach a client
+ * out of order. Spring then stores the task that sends a client's next message in a header, so an
+ * outbound interceptor that builds a new message would stall that client forever. Two interceptors,
+ * before and after the application's, restore the header.
  */
 final class PublishOrder {
 
-  /** The messages as they entered the interceptors; several if an interceptor sends one itself. */
+  /** The messages as they were before interception. It is a stack, as interceptors may send too. */
   private static final ThreadLocal<Deque<Message<?>>> originals =
       ThreadLocal.withInitial(ArrayDeque::new);
 
@@ -35,8 +35,8 @@ final class PublishOrder {
     var interceptors = new ArrayList<>(outbound.getInterceptors());
     interceptors.add(0, new Remember());
     interceptors.add(new Restore());
-    // This also moves Spring's interceptor, which runs the task, before the application's in
-    // beforeHandle. Behind them, it would not hear of a message that they drop.
+    // Replacing the list also makes Spring's interceptor, which runs the next-message task, precede
+    // the application's in beforeHandle. Otherwise it would miss messages that they drop.
     outbound.setInterceptors(interceptors);
   }
 

@@ -3,7 +3,7 @@ package io.memberlist.spring.internal.websocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who gets a message on the other instances.
+ * Specifies who gets a relayed message on the other instances.
  *
  * @param broker whether the simple broker gets it
  * @param users whether the handler of user destinations gets it

@@ -31,7 +31,7 @@ import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
 import org.springframework.messaging.simp.broker.AbstractBrokerMessageHandler;
 import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
 
-/** Repeats what the simple broker is given on the other instances of the application. */
+/** Relays the simple broker's messages to the other instances of the application. */
 public final class WebSocketRelay
     implements SmartInitializingSingleton, FeatureStatus, NodeUser, AutoCloseable {
 
@@ -70,8 +70,8 @@ public final class WebSocketRelay
   }
 
   /**
-   * A worker often has the settings of the web instances. It has no clients that could miss a
-   * message, so it accepts them all: the sender would count a refused one as lost.
+   * Accepts and discards relayed messages on an instance without a broker, such as a worker that
+   * shares the web instances' settings. If it refused them, the sender would count them as lost.
    */
   private void discardMessages() {
     context
@@ -86,7 +86,7 @@ public final class WebSocketRelay
     var key = KeyRequirement.check(node, context, "write to WebSocket clients");
     var local = new LocalBroker(broker, context);
     PublishOrder.preserve(broker);
-    // A member that announces no name gets the messages too, and decides for itself.
+    // Members that announce no application name also get the messages, and filter them.
     var opened =
         new RelayChannel(
             node,
@@ -126,7 +126,7 @@ public final class WebSocketRelay
     }
   }
 
-  /** Takes a message as the application's interceptors have left it. */
+  /** Relays and locally delivers the messages that have passed the application's interceptors. */
   private final class Outgoing {
     private final LocalBroker local;
     private final RelayChannel others;
@@ -141,7 +141,7 @@ public final class WebSocketRelay
       var headers = message.getHeaders();
       // Spring marks each copy that it has made for one of a user's sessions with this header.
       boolean resolved = getFirstNativeHeader(ORIGINAL_DESTINATION, headers) != null;
-      // A template turns the entries of a plain map into native headers.
+      // Check native headers too, where SimpMessagingTemplate puts the entries of a plain map.
       boolean localOnly =
           "true".equals(String.valueOf(headers.get(LocalClients.HEADER)))
               || "true".equals(getFirstNativeHeader(LocalClients.HEADER, headers));
@@ -166,7 +166,7 @@ public final class WebSocketRelay
       var destination = SimpMessageHeaderAccessor.getDestination(message.getHeaders());
       var subject = "a message to " + destination;
       if (!UTF_8.newEncoder().canEncode(subject)) {
-        // It would arrive with a question mark, which may be the name of another user.
+        // An unpaired surrogate would arrive as '?', so the destination might name another user.
         losses.add(Losses.Reason.UNSENT, subject + " has half a character in its destination");
       } else if (message.getPayload() instanceof byte[] payload) {
         var own = ownHeaders.of(message.getHeaders());
@@ -192,7 +192,10 @@ public final class WebSocketRelay
       }
     }
 
-    /** An instance without a web server has no clients, whatever its settings. */
+    /**
+     * Returns whether the member announces a name and a web port. Without a port, it has no
+     * clients.
+     */
     @Override
     public boolean isExpected(Node member) {
       return ApplicationInstances.isNamed(member) && member.tags().containsKey(ServiceTags.PORT);

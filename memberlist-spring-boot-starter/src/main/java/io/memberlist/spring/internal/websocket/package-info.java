@@ -3,7 +3,7 @@
  *
  * <p>{@code Handling} runs the application's interceptors before a message is relayed, and {@code
  * LocalBroker} decides who gets it on the other instances. {@code ClientOrder} and {@code
- * PublishOrder} keep the order on the way in and out.
+ * PublishOrder} keep inbound and outbound messages in order.
  */
 @NullMarked
 package io.memberlist.spring.internal.websocket;
