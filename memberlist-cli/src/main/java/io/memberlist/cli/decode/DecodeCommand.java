@@ -90,26 +90,26 @@ public final class DecodeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    var findings = findings();
+    var printer = printer();
     var arguments = parsed();
     if (pcap != null) {
-      read(pcap, true, findings);
+      read(pcap, true, printer);
     } else if (arguments.isEmpty()) {
-      read(STANDARD_INPUT, false, findings);
+      read(STANDARD_INPUT, false, printer);
     }
     for (var argument : arguments) {
       if (argument.bytes() != null) {
-        findings.show(reading(), argument.bytes());
+        printer.show(reading(), argument.bytes());
       } else {
-        read(argument.text(), false, findings);
+        read(argument.text(), false, printer);
       }
     }
-    return findings.flawed() ? 1 : 0;
+    return printer.flawed() ? 1 : 0;
   }
 
-  private Findings findings() {
+  private ResultPrinter printer() {
     try {
-      return new Findings(stdio, json, access);
+      return new ResultPrinter(stdio, json, access);
     } catch (IllegalArgumentException e) {
       throw wrong(String.valueOf(e.getMessage()), e);
     }
@@ -139,27 +139,28 @@ public final class DecodeCommand implements Callable<Integer> {
   }
 
   /** Reads a capture, or one input in hex a line. */
-  private void read(String name, boolean mustBeCapture, Findings findings) throws IOException {
+  private void read(String name, boolean mustBeCapture, ResultPrinter printer) throws IOException {
     boolean live = InputFile.isStandard(name);
     if (live && stdio.terminal()) {
       stdio.complain("Reading hex packets from the terminal, one per line; see decode --help");
     }
     try (var in = InputFile.unpacked(InputFile.open(name, stdio))) {
       if (mustBeCapture || CaptureReader.isCapture(in)) {
-        capture(live, CaptureReader.open(live ? "the input" : name, in), findings);
-      } else if (lines(InputFile.text(in), findings) == 0 && !live) {
-        findings.complain(name + " is empty");
+        capture(live, CaptureReader.open(live ? "the input" : name, in), printer);
+      } else if (lines(InputFile.text(in), printer) == 0 && !live) {
+        printer.complain(name + " is empty");
       }
     } catch (DamagedCaptureException e) {
-      findings.complain(String.valueOf(e.getMessage()));
+      printer.complain(String.valueOf(e.getMessage()));
     } catch (EOFException | ZipException e) {
-      findings.complain(InputFile.DAMAGED_GZIP);
+      printer.complain(InputFile.DAMAGED_GZIP);
     }
   }
 
   /** Whoever interrupts a live capture still sees the streams that it has put together so far. */
-  private void capture(boolean live, CaptureReader reader, Findings findings) throws IOException {
-    var decoder = new CaptureDecoder(port, findings);
+  private void capture(boolean live, CaptureReader reader, ResultPrinter printer)
+      throws IOException {
+    var decoder = new CaptureDecoder(port, printer);
     if (!live) {
       decoder.decode(reader, stdio);
       return;
@@ -173,31 +174,31 @@ public final class DecodeCommand implements Callable<Integer> {
   }
 
   /** Gives the number of inputs. */
-  private int lines(BufferedReader in, Findings findings) throws IOException {
+  private int lines(BufferedReader in, ResultPrinter printer) throws IOException {
     int number = 0;
     int found = 0;
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       number++;
       if (!line.isBlank()) {
         found++;
-        line(number, line, findings);
+        line(number, line, printer);
       }
     }
     return found;
   }
 
-  private void line(int number, String line, Findings findings) {
+  private void line(int number, String line, ResultPrinter printer) {
     byte[] input;
     try {
       input = Blob.parseHex(line);
     } catch (IllegalArgumentException e) {
-      findings.complain("line " + number + " is " + e.getMessage());
+      printer.complain("line " + number + " is " + e.getMessage());
       return;
     }
-    findings.show(reading(), input);
+    printer.show(reading(), input);
   }
 
-  private Findings.Reading reading() {
+  private ResultPrinter.Reading reading() {
     if (answer) {
       return Dissection::ofAnswer;
     }

@@ -375,7 +375,7 @@ final class Dissection {
     } catch (MalformedMessageException e) {
       problem(Refusal.PUSH_PULL_MALFORMED, message.offset() + 1 + e.offset(), e.getMessage());
     }
-    judge(message);
+    validate(message);
   }
 
   private void user(Buf message) {
@@ -393,7 +393,7 @@ final class Dissection {
     } catch (MalformedMessageException e) {
       problem(Refusal.USER_MESSAGE_MALFORMED, payload.offset() + e.offset(), e.getMessage());
     }
-    judge(message);
+    validate(message);
   }
 
   /** A message that is a single record, or of a type that nobody knows. */
@@ -431,7 +431,7 @@ final class Dissection {
       problem(Refusal.BODY_MALFORMED, message.offset() + 1 + e.offset(), e.getMessage());
     }
     if (supported) {
-      judge(message);
+      validate(message);
     }
   }
 
@@ -456,7 +456,7 @@ final class Dissection {
   }
 
   /** What a member would say to the message. */
-  private void judge(Buf message) {
+  private void validate(Buf message) {
     Buf body = message.skip(1);
     int type = message.u8(0);
     try {

@@ -24,7 +24,7 @@ final class TcpStreams {
     var done = new ArrayList<TcpDirection>();
     var key = segment.from() + ">" + segment.to();
     var direction = open.get(key);
-    if (direction == null || direction.isPrevious(tcp)) {
+    if (direction == null || direction.isReplacedBy(tcp)) {
       take(key, done);
       direction = new TcpDirection(frame, segment, tcp, dialled(segment, tcp));
       open.put(key, direction);

@@ -44,7 +44,7 @@ final class Endpoint {
   Answer get(URI first) throws IOException {
     var at = first;
     for (int redirects = 0; redirects <= MOST_REDIRECTS; redirects++) {
-      var connection = connect(at, mayKnowSecrets(first, at));
+      var connection = connect(at, maySendCredentials(first, at));
       int status = connection.getResponseCode();
       var location = status / 100 == 3 ? connection.getHeaderField("Location") : null;
       if (location == null) {
@@ -56,7 +56,7 @@ final class Endpoint {
   }
 
   /** Whoever answers may send us anywhere; secrets are for the host they were given for. */
-  private static boolean mayKnowSecrets(URI first, URI at) {
+  private static boolean maySendCredentials(URI first, URI at) {
     return first.getHost().equalsIgnoreCase(at.getHost())
         && (at.getScheme().equals("https") || first.getScheme().equals(at.getScheme()));
   }

@@ -127,7 +127,7 @@ final class ExchangeSource implements Source {
           try {
             return done.get();
           } catch (ExecutionException e) {
-            failure = failure == null || !isSilence(e.getCause()) ? e.getCause() : failure;
+            failure = failure == null || !isUnreachable(e.getCause()) ? e.getCause() : failure;
           }
         }
       }
@@ -144,7 +144,7 @@ final class ExchangeSource implements Source {
   }
 
   /** Nobody was there; any other failure tells more. */
-  private static boolean isSilence(@Nullable Throwable failure) {
+  private static boolean isUnreachable(@Nullable Throwable failure) {
     return failure instanceof ConnectException || failure instanceof SocketTimeoutException;
   }
 

@@ -41,7 +41,7 @@ public final class InstancesCommand implements Callable<Integer> {
       description = "Queries a Spring Boot application at /actuator/memberlist.")
   private String url = "";
 
-  @Mixin private SignIn signIn = new SignIn();
+  @Mixin private AuthOptions auth = new AuthOptions();
 
   @Option(
       names = "--timeout",
@@ -88,7 +88,7 @@ public final class InstancesCommand implements Callable<Integer> {
         throw new IllegalArgumentException("--owner is empty: expected a key such as tenant-17");
       }
       SourceOptions.checkTimeout(timeout);
-      return new ActuatorSource(url, signIn, timeout);
+      return new ActuatorSource(url, auth, timeout);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     }

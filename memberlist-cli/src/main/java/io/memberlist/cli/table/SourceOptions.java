@@ -30,7 +30,7 @@ final class SourceOptions {
       description = "Queries a Spring Boot application at /actuator/memberlist.")
   private @Nullable String url;
 
-  @Mixin private SignIn signIn = new SignIn();
+  @Mixin private AuthOptions auth = new AuthOptions();
 
   @Mixin private AccessOptions access = new AccessOptions();
 
@@ -60,9 +60,9 @@ final class SourceOptions {
   private Source source() throws IOException {
     checkTimeout(timeout);
     if (url != null && join == null) {
-      return new ActuatorSource(url, signIn, timeout);
+      return new ActuatorSource(url, auth, timeout);
     }
-    if (url == null && signIn.given()) {
+    if (url == null && auth.given()) {
       throw new IllegalArgumentException("--user, --token, --header and --cacert need --url");
     }
     if (join != null && url == null) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Takes inputs apart with the keys that were given, whichever way they were meant; prints what is
  * found, and remembers whether all of it was right.
  */
-final class Findings {
+final class ResultPrinter {
 
   /** How to read an input: one of {@link Dissection}'s. */
   @FunctionalInterface
@@ -31,7 +31,7 @@ final class Findings {
    *
    * @throws IllegalArgumentException for what is no key
    */
-  Findings(Stdio stdio, boolean json, AccessOptions access) {
+  ResultPrinter(Stdio stdio, boolean json, AccessOptions access) {
     this.stdio = stdio;
     this.json = json;
     this.access = access;
