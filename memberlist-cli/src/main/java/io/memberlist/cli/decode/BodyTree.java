@@ -20,41 +20,41 @@ import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessageUnpacker;
 
 /**
- * Bodies as neutral trees for people to look at: whatever is there, under the wire's names, also
- * what a member would refuse.
+ * Decodes msgpack message bodies into generic trees for display. Fields keep their wire names, and
+ * values that a node would reject are included.
  *
  * <p>A tree consists of {@code Map<String, Object>}, {@code List}, {@code String}, {@code Long},
- * {@code BigInteger}, {@code Double}, {@code Boolean} and null. Text is text in fields that hold
- * text in some message; all other bytes are a map with the one entry {@code hex}.
+ * {@code BigInteger}, {@code Double}, {@code Boolean} and null. Known text fields become strings;
+ * other bytes become a map with the single key {@code hex}.
  */
 final class BodyTree {
 
-  /** Names of fields that hold text and not any bytes, in whichever message. */
+  /** The fields that are shown as text instead of hex, in any message type. */
   private static final Set<String> TEXTS = Set.of("Node", "SourceNode", "From", "Name");
 
   private final MsgpackReader checked = new MsgpackReader();
   private final MessageUnpacker in;
   private Buf rest;
 
-  /** For the bodies at the beginning of these bytes, one after the other. */
+  /** Creates a reader for the consecutive bodies at the start of these bytes. */
   BodyTree(Buf bytes) {
     rest = bytes;
     in = MessagePack.newDefaultUnpacker(bytes.array(), bytes.offset(), bytes.length());
   }
 
-  /** What is behind the bodies that were read. */
+  /** Returns the bytes not yet read. */
   Buf rest() {
     return rest;
   }
 
   /**
-   * Fields of the next body.
+   * Reads the next body and returns its fields.
    *
-   * @throws MalformedMessageException for what is no msgpack, or no body
+   * @throws MalformedMessageException unless it is a valid msgpack map, array or nil
    */
   Map<String, @Nullable Object> next(BodySchema body) {
     try {
-      // afterwards its lengths, and how deep it is, are known to be harmless
+      // Skipping the body first validates its lengths and nesting depth.
       checked.reset(rest.array(), rest.offset(), rest.length()).skip();
       rest = rest.skip((int) checked.position());
       return fields(body.names());
@@ -134,7 +134,7 @@ final class BodyTree {
     };
   }
 
-  /** Whole numbers as such; what JSON has no number for becomes text. */
+  /** Converts whole numbers to {@code Long}, and NaN and infinity, which JSON lacks, to strings. */
   private static Object shown(double number) {
     if (Double.isNaN(number) || Double.isInfinite(number)) {
       return Double.toString(number);

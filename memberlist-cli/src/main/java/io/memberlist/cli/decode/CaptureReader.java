@@ -6,15 +6,15 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
-/** Frames of a capture, one after the other, as soon as they are there. */
+/** Reads a capture frame by frame, without waiting for the end of the input. */
 abstract class CaptureReader implements AutoCloseable {
 
-  /** No frame is nearly as large; a damaged length usually is. */
+  /** A larger length indicates corruption, since real frames are far smaller. */
   private static final int LARGEST_BLOCK = 64 << 20;
 
   private final InputStream in;
 
-  /** That of whoever wrote the capture. */
+  /** The byte order in which the capture was written. */
   ByteOrder order = ByteOrder.LITTLE_ENDIAN;
 
   CaptureReader(InputStream in) {
@@ -22,13 +22,13 @@ abstract class CaptureReader implements AutoCloseable {
   }
 
   /**
-   * The next frame; null at the end.
+   * Returns the next frame, or null at the end.
    *
-   * @throws DamagedCaptureException if what follows cannot be understood; there is nothing after it
+   * @throws DamagedCaptureException if the capture is corrupt and cannot be read further
    */
   abstract @Nullable CapturedFrame next() throws IOException;
 
-  /** That many bytes; null if the capture ends just here. */
+  /** Reads exactly {@code length} bytes, or returns null if the capture has already ended. */
   final @Nullable ByteBuffer block(int length) throws IOException {
     if (length < 0 || length > LARGEST_BLOCK) {
       throw new DamagedCaptureException(
@@ -44,7 +44,7 @@ abstract class CaptureReader implements AutoCloseable {
     return ByteBuffer.wrap(bytes).order(order);
   }
 
-  /** That many bytes, which must be there. */
+  /** Reads exactly {@code length} bytes, and throws if the capture ends first. */
   final ByteBuffer rest(int length) throws IOException {
     var bytes = block(length);
     if (bytes == null) {
@@ -63,7 +63,10 @@ abstract class CaptureReader implements AutoCloseable {
     in.close();
   }
 
-  /** Whether it begins as captures do and text in hex does not; waits for no more than that. */
+  /**
+   * Returns whether the input starts like a capture rather than hex text. Peeks at two bytes at
+   * most, so that live input is not delayed.
+   */
   static boolean isCapture(InputStream in) throws IOException {
     in.mark(2);
     int first = in.read();
@@ -74,10 +77,10 @@ abstract class CaptureReader implements AutoCloseable {
   }
 
   /**
-   * A reader for the format that the capture has.
+   * Detects the format, pcap or pcapng, and returns a reader for it.
    *
-   * @param name for messages
-   * @throws DamagedCaptureException if it is no capture
+   * @param name the input's name for error messages
+   * @throws DamagedCaptureException if the input is not a capture
    */
   static CaptureReader open(String name, InputStream in) throws IOException {
     var magic = in.readNBytes(Integer.BYTES);

@@ -5,25 +5,27 @@ import java.time.Instant;
 /**
  * One captured frame.
  *
- * @param number counts from 1
+ * @param number its position in the capture, from 1
  * @param time when it was captured
- * @param linkType of the capture's interface
- * @param bytes as captured, perhaps only the beginning
- * @param wireLength number of bytes that were on the wire
+ * @param linkType the pcap link-layer type
+ * @param bytes the captured bytes, possibly truncated
+ * @param wireLength the original length in bytes
  */
 record CapturedFrame(long number, Instant time, int linkType, byte[] bytes, int wireLength) {
 
-  /** Number of bytes that it had; damaged captures may claim fewer than there are. */
+  /**
+   * Returns the original length, but at least the captured length, in case the capture is corrupt.
+   */
   int length() {
     return Math.max(bytes.length, wireLength);
   }
 
-  /** Whether the capture kept only the beginning. */
+  /** Returns whether the frame is truncated. */
   boolean cut() {
     return bytes.length < wireLength;
   }
 
-  /** The same for people, who may have asked for no more. */
+  /** Returns a message that says how much of the frame was captured. */
   String cutText() {
     return "captured " + bytes.length + " of " + wireLength + " bytes (snap length)";
   }

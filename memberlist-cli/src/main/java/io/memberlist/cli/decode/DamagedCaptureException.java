@@ -2,7 +2,7 @@ package io.memberlist.cli.decode;
 
 import java.io.IOException;
 
-/** A capture file is none, ends in the middle, or is damaged there. */
+/** Thrown if a capture is truncated, corrupt or in an unknown format. */
 final class DamagedCaptureException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -22,7 +22,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Takes packets and streams apart; goes on after what cannot be decoded, and exits 1 then. */
+/** Decodes packets and streams. It continues after invalid input, but then exits with 1. */
 @Command(
     name = "decode",
     description = {
@@ -83,7 +83,7 @@ public final class DecodeCommand implements Callable<Integer> {
 
   private final Stdio stdio;
 
-  /** A command that has not run. */
+  /** Creates the command. */
   public DecodeCommand(Stdio stdio) {
     this.stdio = stdio;
   }
@@ -115,10 +115,10 @@ public final class DecodeCommand implements Callable<Integer> {
     }
   }
 
-  /** An argument; without bytes it is the name of a file. */
+  /** A command-line input: decoded hex, or a file name if {@code bytes} is null. */
   private record Argument(String text, byte @Nullable [] bytes) {}
 
-  /** A wrong argument is a mistake of the whole command; nothing is decoded then. */
+  /** Parses all arguments up front, so that nothing is decoded if one is invalid. */
   private List<Argument> parsed() {
     return inputs.stream().map(this::parsed).toList();
   }
@@ -138,7 +138,7 @@ public final class DecodeCommand implements Callable<Integer> {
     return new ParameterException(spec.commandLine(), sentence, e);
   }
 
-  /** Reads a capture, or one input in hex a line. */
+  /** Decodes a capture, or a text file with one hex input per line. */
   private void read(String name, boolean mustBeCapture, ResultPrinter printer) throws IOException {
     boolean live = InputFile.isStandard(name);
     if (live && stdio.terminal()) {
@@ -157,7 +157,9 @@ public final class DecodeCommand implements Callable<Integer> {
     }
   }
 
-  /** Whoever interrupts a live capture still sees the streams that it has put together so far. */
+  /**
+   * Decodes a capture. If a live capture is interrupted, its unfinished streams are still printed.
+   */
   private void capture(boolean live, CaptureReader reader, ResultPrinter printer)
       throws IOException {
     var decoder = new CaptureDecoder(port, printer);
@@ -173,7 +175,7 @@ public final class DecodeCommand implements Callable<Integer> {
     }
   }
 
-  /** Gives the number of inputs. */
+  /** Decodes each non-blank line and returns their count. */
   private int lines(BufferedReader in, ResultPrinter printer) throws IOException {
     int number = 0;
     int found = 0;

@@ -30,16 +30,16 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes one packet, or one direction of a stream, apart for people: every layer and message, also
- * those that a member would refuse, and what it would refuse. Never throws for anything the input
- * contains.
+ * Decodes one packet, or one direction of a stream, into its layers and messages. It records the
+ * first reason why a node would reject the input, and continues where possible. Malformed input
+ * never causes an exception.
  */
 final class Dissection {
 
   private static final int LABEL_HEADER = 2;
   private static final int LONGEST_WHOLE = 2048;
 
-  /** By type byte. */
+  /** Message type names, indexed by type byte. */
   private static final String[] TYPES =
       "ping indirectPing ack suspect alive dead pushPull compound user compress encrypt nack crc err"
           .split(" ", -1);
@@ -63,10 +63,10 @@ final class Dissection {
   }
 
   /**
-   * One packet.
+   * Decodes a UDP packet.
    *
-   * @param label of the cluster, empty for none; input with another label is taken apart all the
-   *     same and called a mismatch
+   * @param label the expected cluster label, or empty; a mismatch is reported, but decoding
+   *     continues
    * @param keyring empty for no encryption
    */
   static Inspection ofPacket(String label, Keyring keyring, byte[] packet) {
@@ -74,13 +74,13 @@ final class Dissection {
     Buf rest = run.label(Buf.of(packet));
     if (rest != null) {
       Buf plain = keyring.size() == 0 ? rest : run.decrypted(rest, rest, run.effectiveLabel);
-      // what no key fits is shown as plaintext, because that is what it often turns out to be
+      // If no key decrypts the packet, try it as plaintext, since it often is unencrypted.
       run.message(run.crc(plain == null ? rest : plain));
     }
     return new Inspection(run.parts, run.problem);
   }
 
-  /** All that the dialling side of a stream wrote, which begins with the label if there is one. */
+  /** Decodes the bytes that a TCP client sent, including any label header. */
   static Inspection ofDialled(String label, Keyring keyring, byte[] bytes) {
     var run = new Dissection(label, keyring, true);
     Buf rest = run.label(Buf.of(bytes));
@@ -90,14 +90,14 @@ final class Dissection {
     return new Inspection(run.parts, run.problem);
   }
 
-  /** All that the accepting side of a stream wrote, which never has a label header. */
+  /** Decodes the bytes that a TCP server sent, which never have a label header. */
   static Inspection ofAnswer(String label, Keyring keyring, byte[] bytes) {
     var run = new Dissection(label, keyring, true);
     run.frame(Buf.of(bytes));
     return new Inspection(run.parts, run.problem);
   }
 
-  /** Only the first problem counts; a member would have stopped there. */
+  /** Records only the first problem, because a node would have stopped there. */
   private void problem(Refusal refusal, long at, @Nullable String text) {
     if (problem == null) {
       problem = new Problem(refusal, at, String.valueOf(text));
@@ -108,7 +108,9 @@ final class Dissection {
     problem(e.refusal(), e.offset(), e.getMessage());
   }
 
-  /** Adds a layer, in which everything else is. Its content may be completed afterwards. */
+  /**
+   * Adds a layer that encloses the following parts, and returns its fields for the caller to fill.
+   */
   private Map<String, @Nullable Object> layer(String name, Buf bytes) {
     var content = new LinkedHashMap<String, @Nullable Object>();
     content.put("layer", name);
@@ -123,7 +125,7 @@ final class Dissection {
     return content;
   }
 
-  /** Hex, or length and checksum of what is too long to be read. */
+  /** Returns the bytes as hex, or only their length and checksum if they are long. */
   private static String shown(Buf bytes) {
     if (bytes.length() <= LONGEST_WHOLE) {
       return hex(bytes);
@@ -139,8 +141,8 @@ final class Dissection {
   }
 
   /**
-   * Behind the label header, or null if the header is cut short. A missing or wrong label is a
-   * problem, but no obstacle.
+   * Returns the bytes after the label header, or null if the header is truncated. A missing or
+   * wrong label is recorded, but decoding continues.
    */
   private @Nullable Buf label(Buf input) {
     if (input.isEmpty() || input.u8(0) != MessageType.LABEL) {
@@ -173,7 +175,7 @@ final class Dissection {
     }
   }
 
-  /** Plaintext, or null if no key fits. */
+  /** Returns the plaintext, or null if decryption fails. */
   private @Nullable Buf decrypted(Buf whole, Buf sealed, byte[] associated) {
     CryptoLayer.Decrypted opened;
     try {
@@ -210,7 +212,7 @@ final class Dissection {
     }
   }
 
-  /** A message on a stream, encrypted or not. */
+  /** Decodes a stream message, decrypting it if necessary. */
   private void frame(Buf bytes) {
     boolean encrypted = keyring.size() > 0;
     if (bytes.isEmpty()) {
@@ -280,7 +282,10 @@ final class Dissection {
     }
   }
 
-  /** On streams members undo one wrapper; what is inside a second one is shown all the same. */
+  /**
+   * Unwraps a compound or compressed message. On streams, nodes reject nested wrappers; those are
+   * reported but still decoded.
+   */
   private void wrapper(Buf message, int type) {
     if (stream && wrappers > 0) {
       problem(Refusal.UNSUPPORTED_TYPE, message.offset(), "a compression wrapper inside another");
@@ -325,7 +330,7 @@ final class Dissection {
     }
   }
 
-  /** An unknown algorithm is a problem, but LZW is tried all the same. */
+  /** Decompresses a message. An unknown algorithm is reported, and LZW is tried anyway. */
   private void compressed(Buf message) {
     var failed = stream ? Refusal.STREAM_REFUSED : Refusal.DECOMPRESS_FAILED;
     Buf body = message.skip(1);
@@ -396,7 +401,7 @@ final class Dissection {
     validate(message);
   }
 
-  /** A message that is a single record, or of a type that nobody knows. */
+  /** Decodes a message whose body is a single msgpack record, or reports an unsupported type. */
   private void record(Buf message, int type) {
     boolean supported =
         stream
@@ -447,7 +452,7 @@ final class Dissection {
     }
   }
 
-  /** The golden vectors give only the length, since the wording is free. */
+  /** Returns an error's text and its length, which is all that the core's test vectors specify. */
   private static Map<String, Object> errorText(byte[] text) {
     var shown = new LinkedHashMap<String, Object>();
     shown.put("textLength", text.length);
@@ -455,7 +460,7 @@ final class Dissection {
     return shown;
   }
 
-  /** What a member would say to the message. */
+  /** Parses the message as a node would, and records any rejection. */
   private void validate(Buf message) {
     Buf body = message.skip(1);
     int type = message.u8(0);

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Finds UDP and TCP in captured frames, and remembers what it had to leave out. */
+/**
+ * Extracts UDP datagrams and TCP segments from captured frames, and counts skipped frames that may
+ * have held some.
+ */
 final class FrameParser {
 
   private static final int LINK_NULL = 0;
@@ -37,7 +40,10 @@ final class FrameParser {
   private int cut;
   private @Nullable CapturedFrame lastCut;
 
-  /** What the frame carries; null unless it is a whole IPv4 or IPv6 packet with UDP or TCP. */
+  /**
+   * Returns the frame's UDP datagram or TCP segment. Returns null for other protocols, IP fragments
+   * and truncated headers.
+   */
   @Nullable Segment segment(CapturedFrame frame) {
     try {
       int ip = ipOffset(frame.linkType(), frame.bytes());
@@ -51,7 +57,7 @@ final class FrameParser {
     }
   }
 
-  /** Sentences about frames that may have held something. */
+  /** Returns messages for the user about skipped frames. */
   List<String> omissions() {
     var sentences = new ArrayList<String>();
     unknownLinks.forEach(
@@ -104,7 +110,7 @@ final class FrameParser {
       return null;
     }
     int total = u16(b, ip + 2);
-    // network cards that cut packets into pieces themselves leave 0 there
+    // With TCP segmentation offload, the captured total length can be 0.
     int end = total == 0 ? frame.length() : Math.min(frame.length(), ip + total);
     int payload = ip + (b[ip] & 0x0f) * 4;
     return ofTransport(b[ip + 9] & 0xff, b, payload, end, host(b, ip + 12, 4), host(b, ip + 16, 4));
@@ -127,7 +133,10 @@ final class FrameParser {
     return ofTransport(next, b, at, end, host(b, ip + 8, 16), host(b, ip + 24, 16));
   }
 
-  /** {@code end} is that of the packet, also if the capture ends before it. */
+  /**
+   * Parses the UDP or TCP header at {@code at}. The IP packet ends at {@code end}, which may lie
+   * beyond the captured bytes.
+   */
   private static @Nullable Segment ofTransport(
       int protocol, byte[] b, int at, int end, String source, String target) {
     if (protocol != UDP && protocol != TCP) {
@@ -155,7 +164,7 @@ final class FrameParser {
     return new Segment(tcp, from, to, fromPort, toPort, range(b, data, end), missing(b, data, end));
   }
 
-  /** Empty where lengths contradict each other. */
+  /** Copies the captured part of the range, which is empty if {@code to} precedes {@code from}. */
   private static byte[] range(byte[] b, int from, int to) {
     int end = Math.min(to, b.length);
     return from < end ? Arrays.copyOfRange(b, from, end) : new byte[0];

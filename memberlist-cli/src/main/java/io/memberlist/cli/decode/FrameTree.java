@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Shows the frame of a channel, which a ping or an ack carries in its field {@code Chan}. */
+/** Decodes the channel frame that a ping or ack carries in its {@code Chan} field. */
 final class FrameTree {
 
   private static final HexFormat HEX = HexFormat.of();

@@ -7,48 +7,48 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an inspector found: neutral trees of {@code Map<String, Object>}, {@code List}, {@code
- * String}, numbers, {@code Boolean} and null, in the form of {@code decoded} in the golden vectors.
+ * The result of decoding one packet or stream. Its content is JSON-like maps and lists, in the
+ * format of {@code decoded} in the core's test vectors.
  *
- * @param parts layers and messages in the order in which one meets them when reading
- * @param problem the first thing that a member would refuse, null if there is none
+ * @param parts the layers and messages in reading order
+ * @param problem the first reason why a node would reject the input, or null
  */
 record Inspection(List<Part> parts, @Nullable Problem problem) {
 
   /**
-   * A layer or a message.
+   * A message, or a layer around messages, such as encryption.
    *
-   * @param depth 0 outermost; what is inside a layer is one deeper
-   * @param offset first byte, in the input or, below encryption and compression, in what came out
-   *     of them
-   * @param length number of bytes, header and content
-   * @param layer whether it is a layer
-   * @param content what it says
+   * @param depth the nesting level; 0 is outermost
+   * @param offset the start in the input, or in the decrypted or decompressed bytes that contain
+   *     the part
+   * @param length the size in bytes, including the header
+   * @param layer false for a message
+   * @param content the decoded fields
    */
   public record Part(
       int depth, int offset, int length, boolean layer, Map<String, @Nullable Object> content) {}
 
   /**
-   * Why a member would refuse the input or a part of it.
+   * The reason why a node would reject the input or a part of it.
    *
-   * @param refusal its class
-   * @param at offset counted as in {@link Part}, -1 if there is none
-   * @param text for people
+   * @param refusal the kind of error
+   * @param at the offset as in {@link Part}, or -1 if unknown
+   * @param text a human-readable description
    */
   public record Problem(Refusal refusal, long at, String text) {}
 
-  /** The layers, outermost first. */
+  /** Returns the layers, outermost first. */
   public List<Map<String, @Nullable Object>> layers() {
     return contents(true);
   }
 
-  /** The messages in order. */
+  /** Returns the messages in order. */
   public List<Map<String, @Nullable Object>> messages() {
     return contents(false);
   }
 
   /**
-   * All of it as one tree: {@code layers}, {@code messages} and, if there is a problem, {@code
+   * Returns a map with the keys {@code layers}, {@code messages} and, if there is a problem, {@code
    * error}.
    */
   public Map<String, @Nullable Object> tree() {

@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What was found in a packet as an indented tree with offsets, so that one can follow the bytes.
- */
+/** Formats a decoded packet or stream as an indented tree with byte offsets. */
 final class InspectionText {
 
   private static final int LONGEST_VALUE = 100;
@@ -19,9 +17,9 @@ final class InspectionText {
   private InspectionText() {}
 
   /**
-   * The tree.
+   * Returns the formatted tree.
    *
-   * @param cut why the rest is not there; null if everything is
+   * @param cut a notice that the capture is truncated, or null
    */
   static String of(Inspection found, @Nullable String cut, boolean colour) {
     var text = new StringBuilder();

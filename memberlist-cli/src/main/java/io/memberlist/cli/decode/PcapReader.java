@@ -6,7 +6,7 @@ import java.nio.ByteOrder;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** The classic format: a header of 24 bytes, then frames with one of 16 bytes each. */
+/** Reads classic pcap: a 24-byte file header, then frames with a 16-byte header each. */
 final class PcapReader extends CaptureReader {
 
   static final int MICROS = 0xa1b2c3d4;
@@ -16,7 +16,10 @@ final class PcapReader extends CaptureReader {
   private final int linkType;
   private long number;
 
-  /** Behind the first four bytes, which tell the other arguments. */
+  /**
+   * Reads the rest of the file header. The caller has consumed the magic number, which determines
+   * {@code order} and {@code nanos}.
+   */
   PcapReader(InputStream in, ByteOrder order, boolean nanos) throws IOException {
     super(in);
     this.order = order;

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Blocks of sections; those that are no frame and no interface are passed over. */
+/** Reads pcapng, skipping blocks other than section headers, interfaces and packets. */
 final class PcapngReader extends CaptureReader {
 
   static final int SECTION_HEADER = 0x0a0d0d0a;
@@ -22,19 +22,19 @@ final class PcapngReader extends CaptureReader {
   private static final int OPTION_RESOLUTION = 9;
   private static final BigInteger NANOS = BigInteger.valueOf(1_000_000_000);
 
-  /** End of the year 9999; timestamps as text have no more digits. */
+  /** The last second of the year 9999, since RFC 3339 years have four digits. */
   private static final BigInteger LAST_SECOND = BigInteger.valueOf(253_402_300_799L);
 
-  /** Where frames come from; time is counted in {@code ticksPerSecond}. */
+  /** A capture interface, with the resolution of its timestamps. */
   private record Interface(int linkType, BigInteger ticksPerSecond) {}
 
-  /** With so many ticks that all of its frames are of 1970. */
+  /** Stands in for an undeclared interface. Its huge tick rate makes every timestamp 1970-01-01. */
   private static final Interface UNKNOWN = new Interface(-1, BigInteger.TWO.pow(127));
 
   private final List<Interface> interfaces = new ArrayList<>();
   private long number;
 
-  /** Behind the first four bytes, which were a section header's. */
+  /** Reads the first section header, whose block type the caller has already consumed. */
   PcapngReader(InputStream in) throws IOException {
     super(in);
     section();
@@ -74,7 +74,10 @@ final class PcapngReader extends CaptureReader {
     return null;
   }
 
-  /** The byte order is told only behind the length that it is needed for. */
+  /**
+   * Reads a section header. Its length precedes the byte-order mark, so both are read before the
+   * length is decoded.
+   */
   private void section() throws IOException {
     var start = rest(8);
     boolean little = start.order(ByteOrder.LITTLE_ENDIAN).getInt(4) == BYTE_ORDER;
@@ -84,7 +87,8 @@ final class PcapngReader extends CaptureReader {
   }
 
   /**
-   * Microseconds, unless an option says otherwise: a power of ten, or of two with the upper bit.
+   * Returns the interface's ticks per second, by default a million. The resolution option holds an
+   * exponent of ten, or of two if its top bit is set.
    */
   private static BigInteger resolution(ByteBuffer body) {
     int exponent = 6;
@@ -104,7 +108,10 @@ final class PcapngReader extends CaptureReader {
     return index >= 0 && index < interfaces.size() ? interfaces.get(index) : UNKNOWN;
   }
 
-  /** The rest of the body, but at most {@code length}; what fills the block up is no part of it. */
+  /**
+   * Builds a frame from the rest of the body. It takes at most {@code length} bytes, to leave out
+   * the block's padding.
+   */
   private CapturedFrame frame(
       Interface from, long ticks, ByteBuffer body, int length, int wireLength) {
     var data = new byte[length < 0 ? body.remaining() : Math.min(length, body.remaining())];

@@ -9,12 +9,12 @@ import io.memberlist.internal.wire.Refusal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes inputs apart with the keys that were given, whichever way they were meant; prints what is
- * found, and remembers whether all of it was right.
+ * Decodes inputs with the given keys, prints the results, and remembers whether any input was
+ * invalid.
  */
 final class ResultPrinter {
 
-  /** How to read an input: one of {@link Dissection}'s. */
+  /** A decoding method of {@link Dissection}, such as {@link Dissection#ofPacket}. */
   @FunctionalInterface
   interface Reading {
     Inspection of(String label, Keyring keyring, byte[] bytes);
@@ -29,7 +29,7 @@ final class ResultPrinter {
   /**
    * Reads the keys.
    *
-   * @throws IllegalArgumentException for what is no key
+   * @throws IllegalArgumentException if a key is invalid
    */
   ResultPrinter(Stdio stdio, boolean json, AccessOptions access) {
     this.stdio = stdio;
@@ -38,26 +38,26 @@ final class ResultPrinter {
     this.keyring = access.keyring();
   }
 
-  /** Whether something could not be decoded. */
+  /** Returns whether any input was invalid or truncated. */
   boolean flawed() {
     return flawed;
   }
 
-  /** Tells people about something that could not be decoded at all. */
+  /** Reports input that could not be decoded at all. */
   void complain(String sentence) {
     flawed = true;
     stdio.complain(sentence);
   }
 
-  /** An input without a place of its own. */
+  /** Decodes and prints an input that is not from a capture. */
   void show(Reading reading, byte[] bytes) {
     show(Json.object(), "", inspect(reading, bytes), null);
   }
 
   /**
-   * Something captured.
+   * Decodes and prints a captured packet or stream, with its time and addresses.
    *
-   * @param cut the frame of which the capture kept too little; null if everything is there
+   * @param cut the first truncated frame, or null
    */
   void show(
       CapturedFrame frame,

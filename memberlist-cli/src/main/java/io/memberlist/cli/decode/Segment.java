@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
  * A UDP datagram or TCP segment of a captured frame.
  *
  * @param tcp null for UDP
- * @param from {@code host:port}, IPv6 in brackets
- * @param to the same of the receiver
+ * @param from the sender's {@code host:port}, IPv6 in brackets
+ * @param to the receiver's {@code host:port}
  * @param fromPort sender's port
  * @param toPort receiver's port
- * @param payload the bytes carried, as far as they were captured
- * @param missing number of bytes behind them that the capture left out
+ * @param payload the captured part of the payload
+ * @param missing the number of payload bytes lost to truncation
  */
 record Segment(
     @Nullable Tcp tcp,
@@ -23,17 +23,17 @@ record Segment(
     int missing) {
 
   /**
-   * What TCP says beside the payload.
+   * The sequence number and flags of a TCP header.
    *
-   * @param sequence number of the first byte
-   * @param syn a direction begins here
-   * @param ack something is acknowledged; together with {@code syn}, this is the accepting side
-   * @param fin the direction ends behind the payload
-   * @param rst the connection is broken off
+   * @param sequence the sequence number
+   * @param syn whether the segment opens its direction of the connection
+   * @param ack the ACK flag; together with {@code syn}, it identifies the server
+   * @param fin whether the sender closes after this payload
+   * @param rst whether the connection is reset
    */
   record Tcp(int sequence, boolean syn, boolean ack, boolean fin, boolean rst) {}
 
-  /** Whether it is from or to the port; every one is for 0. */
+  /** Returns whether the segment is from or to the port; 0 matches all ports. */
   boolean concerns(int port) {
     return port == 0 || fromPort == port || toPort == port;
   }

@@ -7,7 +7,9 @@ import io.memberlist.internal.wire.MessageType;
 import io.memberlist.internal.wire.MsgpackReader;
 import java.io.IOException;
 
-/** Recognises the messages that can share a connection by their outer layer, without a key. */
+/**
+ * Finds message boundaries on a reused TCP connection from the outer layer alone, without a key.
+ */
 final class StreamFraming {
 
   private static final int LABEL_HEADER = 2;

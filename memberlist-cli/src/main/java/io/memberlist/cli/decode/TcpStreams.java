@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Puts the segments of each direction of a TCP connection together. However much a capture holds,
- * only so many directions and bytes are kept; the oldest go first.
+ * Reassembles the TCP streams of a capture, each direction separately. To bound memory, it evicts
+ * the oldest directions first.
  */
 final class TcpStreams {
 
@@ -19,7 +19,7 @@ final class TcpStreams {
   private final List<String> notices = new ArrayList<>();
   private long kept;
 
-  /** Takes a segment; gives the directions that are complete now, or that had to make room. */
+  /** Adds a segment, and returns the directions that it completed or evicted. */
   List<TcpDirection> add(CapturedFrame frame, Segment segment, Tcp tcp) {
     var done = new ArrayList<TcpDirection>();
     var key = segment.from() + ">" + segment.to();
@@ -55,19 +55,25 @@ final class TcpStreams {
     }
   }
 
-  /** Removes and returns what the user should know about the segments so far. */
+  /** Removes and returns the pending warnings for the user. */
   List<String> takeNotices() {
     var taken = List.copyOf(notices);
     notices.clear();
     return taken;
   }
 
-  /** Without a SYN in the capture, whoever spoke first is taken for the one who dialled. */
+  /**
+   * Returns whether the sender is the TCP client. Without a SYN, the first side to send is assumed
+   * to be.
+   */
   private boolean dialled(Segment segment, Tcp tcp) {
     return tcp.syn() ? !tcp.ack() : !open.containsKey(segment.to() + ">" + segment.from());
   }
 
-  /** It stays without its bytes, so that what is sent again does not look like a new connection. */
+  /**
+   * Closes a direction without removing it from {@link #open}, so that retransmissions do not look
+   * like a new connection.
+   */
   private void finish(TcpDirection direction, List<TcpDirection> done) {
     kept -= direction.kept;
     if (direction.close()) {
@@ -88,7 +94,7 @@ final class TcpStreams {
     }
   }
 
-  /** What was still open at the end of the capture. */
+  /** Closes and returns the directions still open at the end of the capture. */
   List<TcpDirection> rest() {
     var done = new ArrayList<TcpDirection>();
     List.copyOf(open.keySet()).forEach(key -> take(key, done));

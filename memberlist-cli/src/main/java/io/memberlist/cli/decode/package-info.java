@@ -1,10 +1,9 @@
 /**
- * Packets and streams taken apart, from hex or captures.
+ * Decodes packets and streams from hex or capture files.
  *
- * <p>Start at {@link io.memberlist.cli.decode.DecodeCommand}. Its JSON is that of {@code decoded}
- * in the golden vectors of the core, whose README describes it. What cannot be decoded has an
- * {@code error} with one of their classes and the offset. Nothing that a packet contains can end
- * the command.
+ * <p>Start at {@link io.memberlist.cli.decode.DecodeCommand}. Its JSON has the format of {@code
+ * decoded} in the core's test vectors, whose README describes it. Invalid input adds an {@code
+ * error} with its class and offset, and never aborts the command.
  */
 @NullMarked
 package io.memberlist.cli.decode;
