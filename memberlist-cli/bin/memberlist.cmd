@@ -1,7 +1,7 @@
 @echo off
-rem Starts the command line from anywhere.
+rem Starts the CLI from any directory.
 setlocal DisableDelayedExpansion
-rem a subroutine is told the right folder, however the command was typed
+rem Only a subroutine reliably gets this script's directory, however the script was invoked.
 call :locate
 set "jar=%here%memberlist-cli.jar"
 if not exist "%jar%" set "jar=%here%..\target\memberlist-cli.jar"
@@ -9,7 +9,7 @@ if not exist "%jar%" goto :unbuilt
 
 set "java=java"
 if not defined JAVA_HOME goto :start
-rem people put quotes around the value, since it has spaces
+rem Strip the quotes that users often put around a JAVA_HOME with spaces.
 set "java=%JAVA_HOME:"=%\bin\java.exe"
 if not exist "%java%" goto :nojava
 :start

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What one must know to understand a cluster: its label and its keys. */
+/** Options for a cluster's label and encryption keys. */
 public final class AccessOptions {
 
   @Option(
@@ -28,29 +28,32 @@ public final class AccessOptions {
 
   private @Nullable List<Keys.Text> texts;
 
-  /** Picocli fills them. */
+  /** Creates the options, whose values picocli then sets. */
   public AccessOptions() {}
 
-  /** Empty for none. */
+  /** Returns the cluster label, or an empty string. */
   public String label() {
     return PlainText.of(label);
   }
 
   /**
-   * Empty for no encryption.
+   * Returns the keyring, which is empty without {@code --key}.
    *
-   * @throws IllegalArgumentException for what is no key
+   * @throws IllegalArgumentException if a key is invalid
    */
   public Keyring keyring() {
     return Keys.ring(texts(), false);
   }
 
-  /** Whether one of the keys can be understood in two ways. */
+  /** Returns whether any key is valid both as base64 and as raw text. */
   public boolean ambiguous() {
     return texts().stream().anyMatch(Keys.Text::ambiguous);
   }
 
-  /** What else the keys can mean, to be tried when {@link #keyring} does not fit; mostly null. */
+  /**
+   * Returns a fallback for {@link #keyring}, in which each {@linkplain #ambiguous ambiguous} key is
+   * decoded the other way. Returns null if no key is ambiguous.
+   */
   public @Nullable Keyring otherKeyring() {
     return ambiguous() ? Keys.ring(texts(), true) : null;
   }

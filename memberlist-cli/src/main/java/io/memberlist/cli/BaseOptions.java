@@ -3,7 +3,7 @@ package io.memberlist.cli;
 import io.memberlist.Config;
 import picocli.CommandLine.Option;
 
-/** What every node's configuration starts from, whether one is run or many. */
+/** Configuration options shared by the {@code agent} and {@code cluster} commands. */
 public final class BaseOptions {
 
   @Option(
@@ -39,7 +39,7 @@ public final class BaseOptions {
     return preset;
   }
 
-  /** Whether compression is on. */
+  /** Returns whether compression is on. */
   public boolean compress() {
     return compress;
   }

@@ -11,15 +11,15 @@ import java.util.List;
 import picocli.AutoComplete.GenerateCompletion;
 
 /**
- * The commands. Picocli looks at the options of a command by reflection, which takes longer than
- * starting a node; so the one that was asked for is made, and all of them only for {@code --help},
- * mistakes and completion. A new command needs its name in the list and its case in the switch.
+ * Creates subcommands on demand, because picocli's reflection over all their options takes longer
+ * than starting a node. All are created only for completion, or if no known command is named, as
+ * with {@code --help}. Add a new command to both {@link #NAMES} and {@link #create}.
  */
 final class Commands {
 
   private static final String COMPLETION = "generate-completion";
 
-  /** In the order of {@code --help}. */
+  /** The command names, in the order that {@code --help} lists them. */
   static final List<String> NAMES =
       List.of(
           "agent",
@@ -35,7 +35,7 @@ final class Commands {
 
   private Commands() {}
 
-  /** What is needed to run these arguments. */
+  /** Returns the names of the commands to create for these arguments. */
   static List<String> neededFor(String... arguments) {
     boolean one =
         arguments.length > 0 && NAMES.contains(arguments[0]) && !arguments[0].equals(COMPLETION);

@@ -8,15 +8,15 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Durations as options and commands spell them: {@code 200ms}, {@code 1.5s}, {@code 2m}, {@code
- * 1h30m}; ISO 8601 as well, {@code PT5S}.
+ * Parses durations such as {@code 200ms}, {@code 1.5s}, {@code 2m}, {@code 1h30m} or ISO 8601's
+ * {@code PT5S}.
  */
 public final class DurationConverter implements ITypeConverter<Duration> {
 
   private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE);
   private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d+)?)(ns|us|µs|ms|s|m|h)");
 
-  /** Picocli makes it. */
+  /** Called by picocli. */
   public DurationConverter() {}
 
   @Override
@@ -29,9 +29,9 @@ public final class DurationConverter implements ITypeConverter<Duration> {
   }
 
   /**
-   * The duration.
+   * Parses a duration.
    *
-   * @throws IllegalArgumentException naming the forms that are possible
+   * @throws IllegalArgumentException if the text is invalid
    */
   public static Duration parse(String text) {
     if (text.equals("0")) {
@@ -58,7 +58,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
         return duration.compareTo(LONGEST) < 0 ? duration : LONGEST;
       }
     } catch (DateTimeParseException e) {
-      // said below
+      // Reported below.
     }
     throw none(text);
   }

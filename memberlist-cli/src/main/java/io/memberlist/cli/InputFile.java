@@ -15,10 +15,13 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 
-/** Files and pipes that people name as inputs. */
+/** Opens the files and pipes that the user names as input. */
 public final class InputFile {
 
-  /** For what {@link #unpacked} and its stream throw, which often has no message. */
+  /**
+   * The error message for failures of {@link #unpacked} and its stream, whose exceptions often have
+   * none.
+   */
   public static final String DAMAGED_GZIP =
       "the gzip data is cut off or damaged; copy the file again";
 
@@ -27,17 +30,17 @@ public final class InputFile {
 
   private InputFile() {}
 
-  /** Whether the name means standard input. */
+  /** Returns whether the name means standard input. */
   public static boolean isStandard(String name) {
     return STANDARD.contains(name);
   }
 
-  /** A file, or a pipe, from which nothing is read ahead of what is there. */
+  /** Opens a file, a pipe or standard input. Buffering does not delay data from a pipe. */
   public static InputStream open(String name, Stdio stdio) throws IOException {
     return isStandard(name) ? new BufferedInputStream(stdio.in()) : file(name);
   }
 
-  /** The same without a name for standard input. */
+  /** Opens a file. Unlike {@link #open}, this does not treat {@code -} as standard input. */
   public static InputStream file(String name) throws IOException {
     var file = Path.of(name);
     if (!Files.exists(file)) {
@@ -52,12 +55,12 @@ public final class InputFile {
     return new BufferedInputStream(new FileInputStream(name));
   }
 
-  /** The same without its packing, if it is gzip. */
+  /** Decompresses the stream if it is gzip; otherwise returns it unchanged. */
   public static InputStream unpacked(InputStream in) throws IOException {
     return peek(in) == GZIP ? new BufferedInputStream(new GZIPInputStream(in)) : in;
   }
 
-  /** The next byte, which stays; -1 at the end. */
+  /** Returns the next byte without consuming it, or -1 at the end. */
   public static int peek(InputStream in) throws IOException {
     in.mark(1);
     int next = in.read();
@@ -65,12 +68,12 @@ public final class InputFile {
     return next;
   }
 
-  /** Text in UTF-8, or in what a byte-order mark says, as Windows writes it. */
+  /** Returns a reader for UTF-8, or for UTF-16 if a byte-order mark says so (common on Windows). */
   public static BufferedReader text(InputStream in) throws IOException {
     return new BufferedReader(new InputStreamReader(in, charset(in)));
   }
 
-  /** Leaves out the mark. */
+  /** Detects the charset and consumes any byte-order mark. */
   private static Charset charset(InputStream in) throws IOException {
     return switch (peek(in)) {
       case 0xef -> skipMark(in, 3, StandardCharsets.UTF_8);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** JSON objects on one line, in the order in which their fields were put. */
+/** Builds a single-line JSON object, with its fields in insertion order. */
 public final class Json {
 
   private static final JsonFactory FACTORY = new JsonFactory();
@@ -23,16 +23,16 @@ public final class Json {
 
   private Json() {}
 
-  /** An object without fields. */
+  /** Returns an empty object. */
   public static Json object() {
     return new Json();
   }
 
   /**
-   * Reads an object: texts, numbers ({@code Long}, {@code BigInteger}, {@code Double}), booleans,
-   * nulls, lists and maps.
+   * Parses a JSON object. Its values are strings, numbers ({@code Long}, {@code BigInteger}, {@code
+   * Double}), booleans, nulls, lists and maps.
    *
-   * @throws IllegalArgumentException unless it is one JSON object
+   * @throws IllegalArgumentException unless the text is exactly one JSON object
    */
   public static Map<String, @Nullable Object> parse(String text) {
     try (JsonParser parser = FACTORY.createParser(text)) {
@@ -90,7 +90,7 @@ public final class Json {
     return list;
   }
 
-  /** Adds a field: text, number, boolean, null, {@code Json}, map or list of those. */
+  /** Adds a field. The value may be a string, number, boolean, null, {@code Json}, map or list. */
   public Json put(String name, @Nullable Object value) {
     fields.put(name, value);
     return this;

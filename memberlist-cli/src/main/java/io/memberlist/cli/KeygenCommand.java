@@ -34,7 +34,7 @@ public final class KeygenCommand implements Callable<Integer> {
 
   private final Stdio stdio;
 
-  /** A command that has not run. */
+  /** Creates the command. */
   public KeygenCommand(Stdio stdio) {
     this.stdio = stdio;
   }

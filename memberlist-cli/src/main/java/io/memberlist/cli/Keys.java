@@ -9,27 +9,32 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Keys as options spell them: base64 as {@code keygen} prints it and applications keep it, {@code
- * hex:…}, or raw text of 16, 24 or 32 bytes; also from {@linkplain Secrets a file or a variable},
- * where a file may be a keyring of several.
+ * Parses encryption keys given as base64, {@code hex:…}, or raw text of 16, 24 or 32 bytes. A key
+ * can also come from {@linkplain Secrets a file or an environment variable}, and a keyring file can
+ * hold several.
  */
 public final class Keys {
 
   private static final String BASE64 = "b64:";
   private static final String HEX = "hex:";
 
-  /** Raw text of 32 bytes as well as 24 bytes in base64. */
+  /** Matches a key that could be either 32 bytes of raw text or 24 bytes in base64. */
   private static final Pattern EITHER = Pattern.compile("[\\w+/-]{32}");
 
-  /** Of random bytes in base64, one key in 10 million lacks them. */
+  /**
+   * Matches mixed-case text, which suggests base64: only one random key in 10 million is not
+   * mixed-case.
+   */
   private static final Pattern BOTH_CASES = Pattern.compile(".*([a-z].*[A-Z]|[A-Z].*[a-z]).*");
 
   private Keys() {}
 
   /**
-   * A key as text, read once, since a file may be a pipe; {@code toString} shows no key.
+   * The text of a key option, read only once because its file may be a pipe. {@code toString} hides
+   * the key.
    *
-   * @param typed whether it was an argument; files and variables are what applications read, too
+   * @param typed whether the key itself was on the command line. Otherwise base64 is preferred,
+   *     because applications read the same files and variables as base64.
    */
   record Text(String text, boolean typed) {
 
@@ -38,7 +43,7 @@ public final class Keys {
       return new Text(text, text.equals(option));
     }
 
-    /** Whether it can be two keys. */
+    /** Returns whether the text could be either base64 or a raw key. */
     boolean ambiguous() {
       return EITHER.matcher(text).matches();
     }
@@ -50,18 +55,19 @@ public final class Keys {
   }
 
   /**
-   * The key's bytes.
+   * Parses a key option.
    *
-   * @throws IllegalArgumentException without showing the key
+   * @throws IllegalArgumentException if the key is invalid; the message omits the key
    */
   public static byte[] parse(String option) {
     return parse(Text.of(option), false);
   }
 
   /**
-   * The same for bytes of any length, which are a key for comparing only.
+   * Like {@link #parse(String)}, but accepts any length, because the result only identifies a key
+   * to remove.
    *
-   * @throws IllegalArgumentException without showing the key, also not as a cause
+   * @throws IllegalArgumentException for invalid hex; the exception never contains the key
    */
   public static byte[] bytes(String option) {
     try {
@@ -71,15 +77,16 @@ public final class Keys {
     }
   }
 
-  /** A ring with the first key as primary; empty for no keys. */
+  /** Returns a keyring with the first key as primary; it is empty if the list is. */
   public static Keyring ring(List<String> options) {
     return ring(options.stream().map(Text::of).toList(), false);
   }
 
   /**
-   * The same.
+   * Returns a keyring with the first key as primary.
    *
-   * @param lessProbable whether a text that can be two keys is the less probable one
+   * @param lessProbable whether to decode {@linkplain Text#ambiguous ambiguous} keys the less
+   *     likely way
    */
   static Keyring ring(List<Text> texts, boolean lessProbable) {
     var keys = new ArrayList<byte[]>();
@@ -93,14 +100,14 @@ public final class Keys {
     return keys.isEmpty() ? Keyring.empty() : Keyring.of(keys, keys.get(0));
   }
 
-  /** Serf's format, a JSON array; no message quotes the text. */
+  /** Parses a keyring file in Serf's format, a JSON array. Errors never quote the keys. */
   private static List<?> keyringFile(String text) {
     try {
       if (Json.parse("{\"keys\":" + text + "}").get("keys") instanceof List<?> keys) {
         return keys;
       }
     } catch (IllegalArgumentException showsTheKeys) {
-      // said below
+      // Reported below, without the keys.
     }
     throw new IllegalArgumentException("the keyring file is not a JSON array of keys in base64");
   }

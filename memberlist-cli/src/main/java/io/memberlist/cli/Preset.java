@@ -3,16 +3,16 @@ package io.memberlist.cli;
 import io.memberlist.Config;
 import java.util.Locale;
 
-/** Base configurations, as options name them. */
+/** The values of {@code --preset}. */
 public enum Preset {
-  /** One site. */
+  /** For a local network. */
   LAN,
-  /** Several sites. */
+  /** For a wide-area network. */
   WAN,
-  /** One machine. */
+  /** For a single machine. */
   LOCAL;
 
-  /** A configuration to start from. */
+  /** Returns a builder with this preset's defaults. */
   public Config.Builder builder() {
     return switch (this) {
       case LAN -> Config.lan();

@@ -15,15 +15,15 @@ import java.time.Clock;
 import java.util.function.BooleanSupplier;
 
 /**
- * What a command has of the world around it; tests bring their own.
+ * A command's streams, clock and terminal settings, which tests can replace.
  *
- * @param in commands or inputs
- * @param out results, UTF-8; whoever writes a line flushes it
- * @param err sentences for people
- * @param clock of the events
- * @param atTerminal whether a person looks at the output; asked only by human forms, because
- *     finding out takes time
- * @param noColour whether colours are unwanted even there ({@code NO_COLOR})
+ * @param in standard input
+ * @param out results in UTF-8; writers must flush each line
+ * @param err messages for the user
+ * @param clock the source of event timestamps
+ * @param atTerminal whether the output is a terminal; lazy, because the check is slow and JSON does
+ *     not need it
+ * @param noColour whether {@code NO_COLOR} disables colours
  */
 public record Stdio(
     InputStream in,
@@ -33,7 +33,7 @@ public record Stdio(
     BooleanSupplier atTerminal,
     boolean noColour) {
 
-  /** Those of this process. */
+  /** Returns the streams and settings of this process. */
   public static Stdio system() {
     var unwanted = System.getenv("NO_COLOR");
     return new Stdio(
@@ -45,16 +45,16 @@ public record Stdio(
         unwanted != null && !unwanted.isEmpty());
   }
 
-  /** Whatever the locale says: machines read UTF-8. */
+  /** Returns a UTF-8 stream regardless of the locale, because programs parse the output. */
   private static PrintStream printer(OutputStream target) {
     return new PrintStream(new BufferedOutputStream(target), false, StandardCharsets.UTF_8);
   }
 
   /**
-   * From Java 22 on there may be a console without a terminal; it says so in a method that Java 17
-   * lacks.
+   * Returns whether there is a terminal. Since Java 22 a console may exist without one, so this
+   * calls {@code isTerminal} by reflection (Java 17 lacks it).
    */
-  @SuppressWarnings("SystemConsoleNull") // it is null in Java 17
+  @SuppressWarnings("SystemConsoleNull") // System.console() can return null on Java 17.
   private static boolean consoleIsTerminal() {
     Console console = System.console();
     if (console == null) {
@@ -67,12 +67,12 @@ public record Stdio(
     }
   }
 
-  /** Whether a person looks at the output. */
+  /** Returns whether the output is a terminal. */
   public boolean terminal() {
     return atTerminal.getAsBoolean();
   }
 
-  /** Whether the output may have colours. */
+  /** Returns whether the output may be coloured. */
   public boolean colour() {
     return !noColour && terminal();
   }

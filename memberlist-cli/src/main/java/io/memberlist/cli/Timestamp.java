@@ -7,14 +7,13 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 
 /**
- * Times as text. Written by hand, because the formatters of the platform take longer to load than
- * the node to start.
+ * Formats times without the JDK's formatters, which take longer to load than a node takes to start.
  */
 public final class Timestamp {
 
   private Timestamp() {}
 
-  /** RFC 3339 in UTC with as many digits of the second as are needed: none, 3, 6 or 9. */
+  /** Formats the instant as RFC 3339 in UTC, with 0, 3, 6 or 9 fractional digits as needed. */
   public static String utc(Instant instant) {
     var time =
         LocalDateTime.ofEpochSecond(instant.getEpochSecond(), instant.getNano(), ZoneOffset.UTC);
@@ -23,7 +22,7 @@ public final class Timestamp {
     return text + (withoutSeconds ? ":00Z" : "Z");
   }
 
-  /** Time of the day for people in this place, with milliseconds. */
+  /** Returns the time of day in the zone, as {@code HH:mm:ss.SSS}. */
   public static String local(Instant instant, ZoneId zone) {
     var time = LocalTime.ofInstant(instant, zone);
     var text = new StringBuilder(12);

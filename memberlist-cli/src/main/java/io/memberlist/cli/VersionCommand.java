@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Option;
 
-/** Prints what runs here. */
+/** Prints the library and Java versions. */
 @Command(name = "version", description = "Prints the versions of the library and of Java.")
 public final class VersionCommand implements Callable<Integer> {
 
@@ -14,7 +14,7 @@ public final class VersionCommand implements Callable<Integer> {
 
   private final Stdio stdio;
 
-  /** A command that has not run. */
+  /** Creates the command. */
   public VersionCommand(Stdio stdio) {
     this.stdio = stdio;
   }
@@ -28,7 +28,7 @@ public final class VersionCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** What {@code --version} prints. */
+  /** Supplies the text for {@code --version}. */
   static final class Provider implements IVersionProvider {
     @Override
     public String[] getVersion() {
@@ -40,12 +40,12 @@ public final class VersionCommand implements Callable<Integer> {
     return new String[] {"memberlist " + library(), "Java " + java()};
   }
 
-  /** Version of Java. */
+  /** Returns the Java version. */
   public static String java() {
     return System.getProperty("java.version");
   }
 
-  /** Version of the library; {@code development} when it does not run from its jar. */
+  /** Returns the library version, or {@code development} when not run from the jar. */
   public static String library() {
     var version = VersionCommand.class.getPackage().getImplementationVersion();
     return version == null ? "development" : version;

@@ -1,8 +1,8 @@
 /**
- * The command line: one class a command, each in the package of its subject.
+ * The command-line tool, with one class per command.
  *
- * <p>Start at {@link io.memberlist.cli.Main}. What {@code --json} prints is read by programs:
- * fields may be added, but keep their names and meaning.
+ * <p>Start at {@link io.memberlist.cli.Main}. Programs parse the {@code --json} output, so fields
+ * may be added, but existing ones must keep their names and meaning.
  */
 @NullMarked
 package io.memberlist.cli;

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** All delegates of an agent: they report what happens and answer what commands have set. */
+/**
+ * Implements all of an agent's delegates. Callbacks emit events and return the values that options
+ * and commands have set.
+ */
 final class AgentDelegates
     implements Delegate,
         EventDelegate,
@@ -71,7 +74,7 @@ final class AgentDelegates
     quiet = value;
   }
 
-  /** The member of that name is refused; nobody, if it is empty. */
+  /** Rejects alive messages about the named member; an empty name turns this off. */
   void rejectAlive(String name) {
     rejectedName = name;
   }
@@ -209,7 +212,7 @@ final class AgentDelegates
         AgentText.plain(name));
   }
 
-  /** A later one of the same name takes its place. */
+  /** A broadcast that a later one with the same name replaces. */
   private record Named(AgentDelegates owner, String name, byte[] message)
       implements NamedBroadcast {
     @Override

@@ -13,20 +13,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a command. What is missing or has the wrong form gives an {@link
- * IllegalArgumentException} that names the field.
+ * The JSON fields of an agent command. Accessors throw {@link IllegalArgumentException} if a field
+ * is malformed, or required but missing.
  */
 record Arguments(Map<String, @Nullable Object> fields) {
 
   private static final int NO_PORT = 0;
 
-  /** A text; empty if it is not there. */
+  /** Returns the field as text, or an empty string if it is missing. */
   String text(String name) {
     var value = fields.get(name);
     return value == null ? "" : value.toString();
   }
 
-  /** A text that must be there. */
+  /** Returns the field as text, and throws if it is missing or empty. */
   String required(String name) {
     var text = text(name);
     if (text.isEmpty()) {
@@ -35,7 +35,6 @@ record Arguments(Map<String, @Nullable Object> fields) {
     return text;
   }
 
-  /** Whether {@code op} says so. */
   boolean off() {
     return text("op").equals("off");
   }
@@ -54,7 +53,7 @@ record Arguments(Map<String, @Nullable Object> fields) {
     return Blob.payload(fields);
   }
 
-  /** How often something is done: {@code count}, once if it is not there. */
+  /** Returns the {@code count} field, by default 1. */
   long count() {
     var count = fields.get("count");
     if (count == null) {
@@ -66,13 +65,12 @@ record Arguments(Map<String, @Nullable Object> fields) {
     throw new IllegalArgumentException("count is " + count + ": expected at least 1");
   }
 
-  /** {@code timeout}. */
   Duration timeout() {
     var text = text("timeout");
     return text.isEmpty() ? Duration.ofSeconds(10) : DurationConverter.parse(text);
   }
 
-  /** {@code addrs} and {@code addr}. */
+  /** Returns the {@code addrs} list, or else the single {@code addr}. */
   List<String> addresses() {
     if (fields.get("addrs") instanceof List<?> list) {
       return list.stream().map(String::valueOf).toList();
@@ -80,13 +78,13 @@ record Arguments(Map<String, @Nullable Object> fields) {
     return List.of(required("addr"));
   }
 
-  /** {@code addr} as a destination, for the node of that name if one is given. */
+  /** Returns the {@code addr} field together with the optional node {@code name}. */
   Address destination() {
     var name = text("name");
     return new Address(address(), name.isEmpty() ? null : name);
   }
 
-  /** {@code addr}, resolved. */
+  /** Resolves the {@code addr} field, which must be {@code host:port}. */
   InetSocketAddress address() {
     var text = required("addr");
     var place = Seed.parse(text, NO_PORT);

@@ -4,7 +4,7 @@ import io.memberlist.Config;
 import io.memberlist.cli.Blob;
 import picocli.CommandLine.Option;
 
-/** Options that say which delegates a node has and what they answer at first. */
+/** Options that select a node's delegates and the values they initially return. */
 final class DelegateOptions {
 
   @Option(
@@ -52,7 +52,7 @@ final class DelegateOptions {
       description = "Installs the conflict delegate; default ${DEFAULT-VALUE}.")
   private boolean conflict;
 
-  /** Whether there is a main delegate. */
+  /** Returns whether to install the delegate for metadata, messages and user state. */
   boolean main() {
     return !noDelegate;
   }

@@ -6,10 +6,7 @@ import io.memberlist.cli.Timestamp;
 import java.time.ZoneId;
 import java.util.Map;
 
-/**
- * Where a command tells what happens: JSON lines for programs, or a line of text for people.
- * Thread-safe.
- */
+/** Prints a command's events as JSON lines or as human-readable text. Thread-safe. */
 public final class Events {
 
   private static final int NAME_WIDTH = 12;
@@ -33,7 +30,7 @@ public final class Events {
   private final boolean colour;
   private final long startMillis;
 
-  /** Events to standard output. */
+  /** Creates a printer that writes to standard output. */
   public Events(Stdio stdio, boolean json) {
     this.stdio = stdio;
     this.json = json;
@@ -41,16 +38,16 @@ public final class Events {
     this.startMillis = stdio.clock().millis();
   }
 
-  /** Whether programs read them. */
+  /** Returns whether events are printed as JSON. */
   public boolean json() {
     return json;
   }
 
   /**
-   * An event.
+   * Prints an event.
    *
-   * @param fields for programs
-   * @param human the same for people
+   * @param fields the details for JSON output
+   * @param human the details for text output
    */
   public void emit(String name, Json fields, String human) {
     var now = stdio.clock().instant();

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Which traffic of an agent is dropped or delayed. Thread-safe. */
+/** Rules for dropping or delaying an agent's traffic. Thread-safe. */
 final class Faults {
 
-  /** Carrier and direction, as seen from the agent. */
+  /** Protocol and direction, as seen from the agent. */
   enum Side {
     UDP_OUT("udpOut"),
     UDP_IN("udpIn"),
@@ -50,7 +50,9 @@ final class Faults {
     rules(side).add(address);
   }
 
-  /** Takes a rule back, or all of the side if {@code address} is empty. */
+  /**
+   * Removes the drop rule for the address, or all of the side's rules if {@code address} is empty.
+   */
   void restore(Side side, String address) {
     if (address.isEmpty()) {
       rules(side).clear();

@@ -19,7 +19,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A transport whose traffic can be dropped, delayed and shown. */
+/** A transport that can drop, delay and trace its traffic. */
 final class FaultyTransport implements Transport {
 
   private final Transport inner;
@@ -107,7 +107,7 @@ final class FaultyTransport implements Transport {
     return System.nanoTime();
   }
 
-  /** Writes to the socket, past the faults. */
+  /** Sends a packet, bypassing the drop and delay rules. */
   void raw(byte[] packet, Address to) throws IOException {
     packet("tx", "to", to.socketAddress(), packet, 0, packet.length, false);
     inner.writeTo(packet, 0, packet.length, to);

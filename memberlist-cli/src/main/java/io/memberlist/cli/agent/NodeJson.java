@@ -6,12 +6,12 @@ import io.memberlist.cli.Json;
 import java.util.List;
 import java.util.Locale;
 
-/** Nodes as the agent writes them in its output. */
+/** Converts members to JSON for command output. */
 public final class NodeJson {
 
   private NodeJson() {}
 
-  /** {@code name addr addrLen port state vsn metaHex metaLen meta}. */
+  /** Returns the member's name, address, state, protocol versions and metadata. */
   public static Json of(Node node) {
     var v = node.versions();
     var json =
@@ -33,12 +33,12 @@ public final class NodeJson {
     return Blob.put(json, "meta", node.meta());
   }
 
-  /** The same, and the incarnation. */
+  /** Returns the fields of {@link #of(Node)} plus the incarnation. */
   public static Json withIncarnation(Node node) {
     return of(node).put("incarnation", node.incarnation());
   }
 
-  /** A list of them. */
+  /** Converts each member with {@link #of(Node)}. */
   public static List<Json> of(List<Node> nodes) {
     return nodes.stream().map(NodeJson::of).toList();
   }

@@ -7,10 +7,13 @@ import java.lang.management.MemoryType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What this process uses. */
+/** Measures this process's memory, CPU time and threads. */
 public final class ProcessMeter {
 
-  /** The serial collector leaves some garbage in place in three of four full collections. */
+  /**
+   * Garbage collections per heap measurement. The serial collector removes all garbage only in
+   * every fourth full collection.
+   */
   private static final int COLLECTIONS = 4;
 
   private ProcessMeter() {}
@@ -20,7 +23,7 @@ public final class ProcessMeter {
    * the allocation buffers that threads have taken since, which are megabytes each.
    */
   public static long heapBytes() {
-    survivingBytes(); // the first reading loads classes, which only later readings count
+    survivingBytes(); // Warm up: the first call loads classes, which later calls would count.
     long least = Long.MAX_VALUE;
     for (int i = 0; i < COLLECTIONS; i++) {
       least = Math.min(least, survivingBytes());
@@ -39,7 +42,7 @@ public final class ProcessMeter {
     return bytes;
   }
 
-  /** Resident memory in KiB; 0 where the system does not tell. */
+  /** Returns the resident memory in KiB, or 0 if it is unavailable. */
   public static long rssKilobytes() {
     var status = Path.of("/proc/self/status");
     try (var lines = Files.lines(status)) {
@@ -54,7 +57,7 @@ public final class ProcessMeter {
     }
   }
 
-  /** CPU time of the process in nanoseconds. */
+  /** Returns the process's CPU time in nanoseconds. */
   public static long cpuNanos() {
     var system = ManagementFactory.getOperatingSystemMXBean();
     return system instanceof com.sun.management.OperatingSystemMXBean os
@@ -62,7 +65,7 @@ public final class ProcessMeter {
         : 0;
   }
 
-  /** Live threads. */
+  /** Returns the number of live threads. */
   public static int threads() {
     return ManagementFactory.getThreadMXBean().getThreadCount();
   }

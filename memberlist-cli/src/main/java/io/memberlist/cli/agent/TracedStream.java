@@ -10,7 +10,7 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.util.HexFormat;
 
-/** A stream whose bytes are events as well. */
+/** A connection that emits an event for each read and write. */
 final class TracedStream implements StreamConnection {
 
   private final StreamConnection inner;

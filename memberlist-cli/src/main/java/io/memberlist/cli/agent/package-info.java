@@ -1,54 +1,55 @@
 /**
- * One node, driven by signals, or by JSON lines.
+ * Runs one node, controlled by signals or JSON commands.
  *
  * <p>Start at {@link io.memberlist.cli.agent.AgentCommand}.
  *
- * <p>With {@code --json} the agent takes commands on standard input and prints events, one object a
- * line. The peer around HashiCorp's library ({@code verification/interop/src/test/go/peer}) has the
- * same options, events and commands, so that one test can drive either; change both together. When
- * standard input ends, the node shuts down without leaving.
+ * <p>With {@code --json} the agent takes commands on standard input and prints events, one object
+ * per line. The test peer that wraps HashiCorp's library ({@code
+ * verification/interop/src/test/go/peer}) has the same options, events and commands, so that one
+ * test can drive either; change both together. When standard input ends, the node shuts down
+ * without leaving.
  *
  * <h2>Events</h2>
  *
- * <p>{@code {"ev":NAME,"ts":instant,"ms":since the start, …}}
+ * <p>{@code {"ev":NAME,"ts":instant,"ms":milliseconds since start, …}}
  *
  * <ul>
  *   <li>{@code ready}: {@code name addr port node pid lib java}. {@code failed}: {@code error},
- *       then the process exits with 1. {@code joined}: {@code n}, and {@code error} if there was
- *       one
- *   <li>{@code join leave update alive conflict merge pingComplete msg localState mergeState}: what
- *       the delegates were told. {@code leave} has the {@code reason}, {@code left} or {@code
- *       failed}
+ *       then the process exits with 1. {@code joined}: {@code n}, and {@code error} on failure
+ *   <li>{@code join leave update alive conflict merge pingComplete msg localState mergeState}:
+ *       delegate callbacks. {@code leave} has a {@code reason}: {@code left} or {@code failed}
  *   <li>{@code broadcastDone}: a broadcast was sent often enough, or replaced
  *   <li>{@code tx rx streamTx streamRx}: traffic in {@code hex}, with {@code --trace}
  *   <li>{@code log}: {@code line}
  *   <li>{@code reply}: answers a command, with its {@code cmd} and {@code id}, {@code ok}, {@code
- *       error} if it failed, {@code tookMs}, and fields of its own
+ *       error} if it failed, {@code tookMs}, and command-specific fields
  * </ul>
  *
- * <p>Bytes called {@code x} are {@code xHex} and {@code xLen}, and {@code x} if they are printable
- * ASCII; above 4,096 bytes {@code xLen}, {@code xHead} (the first 64) and {@code xSum} (CRC-32).
+ * <p>A byte array {@code x} is printed as {@code xHex} and {@code xLen}, plus {@code x} if it is
+ * printable ASCII. Above 4,096 bytes, it becomes {@code xLen}, {@code xHead} (the first 64 bytes)
+ * and {@code xSum} (CRC-32).
  *
  * <h2>Commands</h2>
  *
  * <p>{@code {"cmd":NAME,"id":anything, …}}. A payload is one of {@code msg} (text), {@code hex}, or
- * {@code size}, which makes up that many bytes. A wrong command is answered and never ends the
- * agent.
+ * {@code size}, which generates that many bytes. An invalid command gets an error reply and never
+ * ends the agent.
  *
  * <ul>
  *   <li>{@code join} ({@code addrs}), {@code leave}, {@code update} (payload), {@code shutdown},
- *       {@code exit}; those that wait take a {@code timeout}
- *   <li>{@code members num local health proto mem msgs}: questions
+ *       {@code exit}; {@code leave} and {@code update} take a {@code timeout}
+ *   <li>{@code members num local health proto mem msgs}: queries
  *   <li>{@code state ackPayload} (payload), {@code rejectAlive} ({@code name}), {@code rejectMerge}
- *       ({@code msg}): what the delegates say from now on
+ *       ({@code msg}): change what the delegates return or reject
  *   <li>{@code broadcast} (payload, {@code name}), {@code sendBestEffort} and {@code sendReliable}
- *       ({@code to}), {@code sendAddress} ({@code addr}), {@code raw} ({@code addr}, the bytes as
- *       they are), {@code ping} ({@code name}); {@code quiet} only counts user messages
+ *       ({@code to}), {@code sendAddress} ({@code addr}), {@code raw} ({@code addr}, sends the
+ *       bytes unencoded), {@code ping} ({@code name}); {@code quiet} counts user messages without
+ *       printing them
  *   <li>{@code keys}: {@code op} is {@code list}, {@code add}, {@code use} or {@code remove}
  *   <li>{@code set}: {@code GossipVerifyIncoming} or {@code GossipVerifyOutgoing}
  *   <li>{@code drop restore}: {@code side} is {@code udpOut}, {@code udpIn}, {@code tcpOut} or
- *       {@code tcpIn}, and {@code addr} may be {@code *}. {@code delay}: {@code timeout} is added
- *       to outgoing packets
+ *       {@code tcpIn}, and {@code addr} may be {@code *}. {@code delay}: delays outgoing packets by
+ *       {@code timeout}
  * </ul>
  */
 @NullMarked

@@ -43,7 +43,7 @@ public final class ClusterCommand implements Callable<Integer> {
     }
   }
 
-  /** What carries the traffic. */
+  /** The transport between the nodes. */
   enum Network {
     LOOPBACK,
     MEMORY;
@@ -57,15 +57,15 @@ public final class ClusterCommand implements Callable<Integer> {
   /**
    * One run's settings.
    *
-   * @param nodes how many
-   * @param base what the configuration of each starts from
-   * @param joinMode one after the other, or 16 at a time
+   * @param nodes the cluster size
+   * @param base the configuration shared by all nodes
+   * @param joinMode whether nodes join one or 16 at a time
    * @param idle how long the idle cluster is measured
-   * @param rest pause between convergence and the idle measurement
-   * @param limit most time for convergence and for detection
-   * @param kill whether a node is stopped without a goodbye
-   * @param port first port, 0 for any
-   * @param network what carries the traffic
+   * @param rest the pause between convergence and the idle measurement
+   * @param limit the timeout for convergence and for failure detection
+   * @param kill whether one node is shut down without leaving
+   * @param port the first node's port, or 0 for free ports
+   * @param network the transport
    */
   record Settings(
       int nodes,
@@ -152,13 +152,13 @@ public final class ClusterCommand implements Callable<Integer> {
       description = "Transport; default ${DEFAULT-VALUE}.")
   private Network network = Network.LOOPBACK;
 
-  @SuppressWarnings("UnusedVariable") // accepted, because every command has it
+  @SuppressWarnings("UnusedVariable") // Accepted for consistency with the other commands.
   @Option(names = "--json", description = "Has no effect: the output is always JSON.")
   private boolean json;
 
   private final Stdio stdio;
 
-  /** A command that has not run. */
+  /** Creates the command. */
   public ClusterCommand(Stdio stdio) {
     this.stdio = stdio;
   }

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** One cluster: start, join, rest, idle, kill, end. */
+/** Starts one cluster and measures its convergence, idle cost and failure detection. */
 final class ClusterRun {
 
   private static final int PARALLEL_JOINS = 16;

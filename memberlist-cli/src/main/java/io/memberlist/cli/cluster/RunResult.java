@@ -3,10 +3,10 @@ package io.memberlist.cli.cluster;
 import io.memberlist.cli.Json;
 
 /**
- * What one run gave.
+ * The result of one run.
  *
- * @param converged whether everybody saw everybody in time
- * @param json the same fields as the peer around HashiCorp's library prints, so that both can be
- *     compared
+ * @param converged whether every node saw all members in time
+ * @param json the measurements, with the same fields as the Go test peer prints, for comparison
+ *     with HashiCorp's library
  */
 record RunResult(boolean converged, Json json) {}

@@ -23,7 +23,7 @@ final class SentTraffic {
   private final LongAdder streams = new LongAdder();
   private final LongAdder streamBytes = new LongAdder();
 
-  /** Totals so far. */
+  /** A snapshot of the counters. */
   record Totals(long packets, long packetBytes, long streams, long streamBytes) {
     Totals since(Totals before) {
       return new Totals(
@@ -38,7 +38,7 @@ final class SentTraffic {
     return new Totals(packets.sum(), packetBytes.sum(), streams.sum(), streamBytes.sum());
   }
 
-  /** The same transport, counted. */
+  /** Wraps a transport to count what it sends. */
   Transport count(Transport inner) {
     return new Counted(inner);
   }

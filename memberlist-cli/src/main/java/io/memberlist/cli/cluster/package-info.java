@@ -1,10 +1,10 @@
 /**
- * Many nodes in this process, and what they cost.
+ * Runs many nodes in this process and measures them.
  *
- * <p>Start at {@link io.memberlist.cli.cluster.ClusterCommand}. Node 0 starts, the others join
- * through it; then rest, the idle measurement, and the middle node is stopped without a goodbye.
- * {@code convergeMs} counts from the creation of node 0 until every node has seen the join of every
- * node. Heap is used heap after a collection, minus the same before, divided by the nodes.
+ * <p>Start at {@link io.memberlist.cli.cluster.ClusterCommand}. All nodes join through node 0.
+ * After a pause, the idle cluster is measured, and then the middle node shuts down without leaving.
+ * {@code convergeMs} runs from the creation of node 0 until every node has seen every join. Heap
+ * per node is the growth of the live heap divided by the cluster size.
  */
 @NullMarked
 package io.memberlist.cli.cluster;

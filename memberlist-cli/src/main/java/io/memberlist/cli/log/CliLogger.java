@@ -6,7 +6,7 @@ import org.slf4j.event.Level;
 import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
-/** One line for each event of level INFO and above: level, area, text. */
+/** Logs each event at INFO or above as one line: level, logger name and message. */
 final class CliLogger extends LegacyAbstractLogger {
   private static final long serialVersionUID = 1L;
 

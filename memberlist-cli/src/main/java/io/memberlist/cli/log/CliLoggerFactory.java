@@ -5,7 +5,7 @@ import java.util.concurrent.ConcurrentMap;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;
 
-/** Loggers by name. */
+/** Creates one logger per name. */
 final class CliLoggerFactory implements ILoggerFactory {
 
   private final ConcurrentMap<String, Logger> loggers = new ConcurrentHashMap<>();

@@ -17,7 +17,7 @@ public final class CliServiceProvider implements SLF4JServiceProvider {
   private final BasicMarkerFactory markers = new BasicMarkerFactory();
   private final NOPMDCAdapter context = new NOPMDCAdapter();
 
-  /** SLF4J makes it. */
+  /** Called by SLF4J. */
   public CliServiceProvider() {}
 
   @Override

@@ -3,19 +3,19 @@ package io.memberlist.cli.log;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the lines of the log; standard error until a command decides otherwise. */
+/** The destination of log lines: standard error, unless a command changes it. */
 public final class LogTarget {
 
   private static volatile @Nullable Consumer<String> target = System.err::println;
 
   private LogTarget() {}
 
-  /** Sends all further lines there. */
+  /** Sends all further log lines to the consumer. */
   public static void set(Consumer<String> lines) {
     target = lines;
   }
 
-  /** Nobody reads the log: no line is even made. */
+  /** Disables logging, so that lines are not even formatted. */
   public static void none() {
     target = null;
   }

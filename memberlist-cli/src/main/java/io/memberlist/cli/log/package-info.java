@@ -1,5 +1,5 @@
 /**
- * Where the log of the library goes in a command line program.
+ * A minimal SLF4J backend for the library's log.
  *
  * <p>Start at {@link io.memberlist.cli.log.LogTarget}.
  */

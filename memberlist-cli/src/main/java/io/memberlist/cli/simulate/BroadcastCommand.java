@@ -41,7 +41,7 @@ public final class BroadcastCommand implements Callable<Integer> {
       description = "Probability that a packet is lost (${DEFAULT-VALUE}).")
   private double loss;
 
-  /** Picocli makes it. */
+  /** Called by picocli. */
   public BroadcastCommand() {}
 
   @Override

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Runs random fault campaigns and tells how to repeat those that fail. */
+/** Simulates a cluster under random faults once for each seed, and prints the seeds that fail. */
 @Command(
     name = "campaign",
     description = "Runs clusters under random faults, one per seed; exits 1 if one fails.",
@@ -53,7 +53,7 @@ public final class CampaignCommand implements Callable<Integer> {
   private long steps;
   private final Map<String, Long> falseDeaths = new TreeMap<>();
 
-  /** Picocli makes it. */
+  /** Called by picocli. */
   public CampaignCommand() {}
 
   @Override

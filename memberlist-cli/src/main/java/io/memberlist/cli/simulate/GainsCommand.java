@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Measures what the additions to the protocol gain. */
+/** Compares the protocol with and without this library's improvements. */
 @Command(
     name = "gains",
     description = "Compares the protocol with and without the improvements.",
@@ -43,7 +43,7 @@ public final class GainsCommand implements Callable<Integer> {
 
   private Pattern wanted = Pattern.compile("");
 
-  /** Picocli makes it. */
+  /** Called by picocli. */
   public GainsCommand() {}
 
   @Override
@@ -96,7 +96,10 @@ public final class GainsCommand implements Callable<Integer> {
     return (gains, seed) -> gains.heal(seed, nodes, cut).took();
   }
 
-  /** Streams refused by a firewall: deaths of members that live. */
+  /**
+   * Prints how many live members are declared dead when packets are lost and a firewall refuses
+   * TCP.
+   */
   private void firewall() {
     for (double loss : new double[] {0.05, 0.1}) {
       var name = String.format(Locale.ROOT, "false deaths behind a firewall, loss %.2f", loss);

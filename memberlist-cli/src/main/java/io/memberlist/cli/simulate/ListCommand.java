@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Names the experiments. */
+/** Lists the experiments. */
 @Command(
     name = "list",
     description = "Lists the experiments and their questions.",
@@ -14,7 +14,7 @@ public final class ListCommand implements Runnable {
 
   @Spec private CommandSpec spec;
 
-  /** Picocli makes it. */
+  /** Called by picocli. */
   public ListCommand() {}
 
   @Override

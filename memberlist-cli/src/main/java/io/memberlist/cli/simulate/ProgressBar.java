@@ -5,7 +5,7 @@ import io.memberlist.research.experiment.ExperimentRun;
 import java.io.PrintStream;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** How far the runs are, on standard error, where that is a terminal. */
+/** Draws a progress bar on standard error when running in a terminal. */
 final class ProgressBar implements ExperimentRun.Progress {
 
   private static final int WIDTH = 40;

@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Repeats one run of a campaign. */
+/** Repeats one run of {@link CampaignCommand} from its seed. */
 @Command(
     name = "replay",
     description = "Repeats one run of a campaign; exits 1 if it fails again.",
@@ -47,7 +47,7 @@ public final class ReplayCommand implements Callable<Integer> {
       description = "Writes the event log to this file as JSON lines.")
   private @Nullable Path events;
 
-  /** Picocli makes it. */
+  /** Called by picocli. */
   public ReplayCommand() {}
 
   @Override

@@ -3,12 +3,7 @@ package io.memberlist.cli.simulate;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/**
- * A range of seeds.
- *
- * @param from first
- * @param to last, included
- */
+/** A range of random seeds, including both ends. */
 record SeedRange(long from, long to) {
 
   /** Reads {@code FROM..TO}, or one seed. */

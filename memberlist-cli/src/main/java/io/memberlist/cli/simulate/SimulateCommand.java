@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Everything that runs in virtual time. */
+/** Groups the subcommands that simulate clusters in virtual time. */
 @Command(
     name = "simulate",
     description = {
@@ -29,12 +29,12 @@ public final class SimulateCommand implements Runnable {
   private final Stdio stdio;
   private CommandSpec spec = CommandSpec.create();
 
-  /** A command between these streams. */
+  /** Creates the command. */
   public SimulateCommand(Stdio stdio) {
     this.stdio = stdio;
   }
 
-  /** Picocli gives what it has read from the annotations; the experiments come to it. */
+  /** Receives the command's model from picocli, and adds a subcommand for each experiment. */
   @Spec
   void spec(CommandSpec read) {
     spec = read;

@@ -40,7 +40,7 @@ public final class SpeedCommand implements Callable<Integer> {
   @Option(names = "--gossip", description = "Fills packets with rumours instead of idling.")
   private boolean gossip;
 
-  /** Picocli makes it. */
+  /** Called by picocli. */
   public SpeedCommand() {}
 
   @Override

@@ -1,5 +1,5 @@
 /**
- * Clusters in virtual time: random campaigns, their repetition, experiments.
+ * Commands that simulate clusters in virtual time, for experiments and random fault tests.
  *
  * <p>Start at {@link io.memberlist.cli.simulate.SimulateCommand}.
  */

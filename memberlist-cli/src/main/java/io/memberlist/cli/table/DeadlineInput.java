@@ -7,8 +7,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 
 /**
- * Input of a socket that must have come to its end in time, also if a byte trickles in now and
- * then.
+ * A socket input stream with one deadline for all reads, so that a slow sender cannot extend it.
  */
 final class DeadlineInput extends FilterInputStream {
 

@@ -16,7 +16,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Reads from an application over HTTP, and follows where it sends its callers. */
+/** Sends HTTP GET requests to an application and follows redirects. */
 final class Endpoint {
 
   private static final int LARGEST_ANSWER = 64 << 20;
@@ -27,10 +27,10 @@ final class Endpoint {
   private final int timeoutMillis;
 
   /**
-   * What an application has answered.
+   * An HTTP response.
    *
-   * @param from who did, after all redirects
-   * @param status of HTTP
+   * @param from the final URL, after redirects
+   * @param status the HTTP status code
    * @param body empty unless the status is 200
    */
   record Answer(URI from, int status, String body) {}
@@ -55,7 +55,10 @@ final class Endpoint {
     throw new IOException("it redirects too many times");
   }
 
-  /** Whoever answers may send us anywhere; secrets are for the host they were given for. */
+  /**
+   * Allows credentials only for the original host, and not over HTTP if the original URL was HTTPS.
+   * A redirect can point anywhere.
+   */
   private static boolean maySendCredentials(URI first, URI at) {
     return first.getHost().equalsIgnoreCase(at.getHost())
         && (at.getScheme().equals("https") || first.getScheme().equals(at.getScheme()));
@@ -84,7 +87,9 @@ final class Endpoint {
     }
   }
 
-  /** Trusts the certificates of a PEM file and what they have signed. */
+  /**
+   * Returns a socket factory that trusts only the certificates in a PEM file and those they signed.
+   */
   static SSLSocketFactory trusting(String file) throws IOException {
     try (var in = InputFile.file(file)) {
       var store = KeyStore.getInstance(KeyStore.getDefaultType());

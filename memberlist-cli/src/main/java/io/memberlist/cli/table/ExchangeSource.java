@@ -39,13 +39,16 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
-/** One state exchange without records of our own, so that nobody sees a member come or go. */
+/**
+ * Reads the member table through a push/pull state exchange. It sends an empty table, so the
+ * cluster sees no member join or leave.
+ */
 final class ExchangeSource implements Source {
 
   private static final int DEFAULT_PORT = 7946;
   private static final int VERSIONS = 6;
 
-  /** After this time the next address is asked as well. */
+  /** How long to wait for one address before also trying the next. */
   private static final long HEAD_START_MILLIS = 300;
 
   private final List<String> seeds;
@@ -55,9 +58,9 @@ final class ExchangeSource implements Source {
   private final Duration timeout;
 
   /**
-   * Asks a seed as joins take it, or of several the first that answers.
+   * Creates a source for one or more seed addresses, of which the first to answer is used.
    *
-   * @throws IllegalArgumentException for what is no address or no key
+   * @throws IllegalArgumentException if an address or key is invalid
    */
   ExchangeSource(String text, AccessOptions access, Duration timeout, Resolver names) {
     seeds = SettingText.seeds(List.of(text));
@@ -100,8 +103,8 @@ final class ExchangeSource implements Source {
   }
 
   /**
-   * What the first attempt brings, or a later one if that fails or takes long: so several polls in
-   * a row show the view of the same member, and one that has vanished does not hold up the others.
+   * Returns the first successful result. The next attempt starts only when one fails or is slow, so
+   * repeated polls normally read the same member, and an unreachable one does not block the others.
    */
   private static <T> T first(List<Callable<T>> attempts) throws IOException {
     var threads =
@@ -143,7 +146,10 @@ final class ExchangeSource implements Source {
     }
   }
 
-  /** Nobody was there; any other failure tells more. */
+  /**
+   * Returns whether the failure is a connect error or timeout. Other failures are more informative,
+   * so they are reported in preference.
+   */
   private static boolean isUnreachable(@Nullable Throwable failure) {
     return failure instanceof ConnectException || failure instanceof SocketTimeoutException;
   }
@@ -156,7 +162,10 @@ final class ExchangeSource implements Source {
         : (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + seed.port();
   }
 
-  /** Whoever does not understand the key may understand what else it can mean. */
+  /**
+   * Reads from one seed. If the exchange is rejected and a key could be either base64 or raw text,
+   * retries with the other decoding.
+   */
   private List<Node> read(String seed) throws IOException {
     try {
       return read(seed, settings);
@@ -172,7 +181,7 @@ final class ExchangeSource implements Source {
     }
   }
 
-  /** A name may stand for several machines, of which some do not run. */
+  /** Tries each address that the seed resolves to, because some may be down. */
   private List<Node> read(String seed, CodecSettings with) throws IOException {
     var attempts = new ArrayList<Callable<List<Node>>>();
     for (var target : resolver.resolve(seed)) {
@@ -193,7 +202,7 @@ final class ExchangeSource implements Source {
     }
   }
 
-  /** With one type for all that keeps a connection from being made, such as a missing route. */
+  /** Connects, and converts socket errors such as a missing route to {@link ConnectException}. */
   private static void connect(Socket socket, InetSocketAddress address, long millis)
       throws IOException {
     try {
@@ -258,7 +267,7 @@ final class ExchangeSource implements Source {
         null);
   }
 
-  /** What is too short counts as unknown. */
+  /** Parses the protocol versions; fewer than six bytes mean that they are unknown. */
   private static Node.Versions versions(byte[] v) {
     return v.length < VERSIONS
         ? Node.Versions.NONE

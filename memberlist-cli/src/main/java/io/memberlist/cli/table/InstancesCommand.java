@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Prints the view of all instances of an application, or the owner of a key. */
+/** Prints the state of all instances of an application, or the owner of a key. */
 @Command(
     name = "instances",
     description = {
@@ -62,7 +62,7 @@ public final class InstancesCommand implements Callable<Integer> {
 
   private final Stdio stdio;
 
-  /** A command that has not run. */
+  /** Creates the command. */
   public InstancesCommand(Stdio stdio) {
     this.stdio = stdio;
   }
@@ -74,7 +74,10 @@ public final class InstancesCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** The text is made for {@code --json} too, so that no script gets an unreadable answer. */
+  /**
+   * Formats the response. The text is built even for {@code --json}, because building it validates
+   * the response.
+   */
   private String format(Map<String, @Nullable Object> answer) {
     var text = key == null ? InstancesText.of(answer) : InstancesText.owner(answer);
     var line = Json.object();
@@ -94,7 +97,10 @@ public final class InstancesCommand implements Callable<Integer> {
     }
   }
 
-  /** Slashes stay, because web servers refuse encoded ones and the endpoint joins the parts. */
+  /**
+   * URL-encodes the key except for slashes: web servers reject encoded ones, and the endpoint
+   * rejoins the path segments.
+   */
   private static String asPath(String key) {
     return URLEncoder.encode(key, StandardCharsets.UTF_8).replace("+", "%20").replace("%2F", "/");
   }

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The view of all instances as text. A field that is absent is shown as a dash. One of another type
- * causes an {@link IllegalArgumentException}, because skipping it could hide a problem.
+ * Formats the report on all instances as text. A missing field is shown as a dash. A malformed list
+ * or object causes an {@link IllegalArgumentException}, because skipping it could hide a problem.
  */
 final class InstancesText {
 
@@ -22,8 +22,9 @@ final class InstancesText {
 
   static String of(Map<?, ?> view) {
     require(view, "instances");
+    // Older versions omit an empty "problems" list if Jackson is set to non_empty.
     if (!view.containsKey("problems")) {
-      require(view, "local"); // An older instance omits the empty list if Jackson has non_empty.
+      require(view, "local");
     }
     var text = new InstancesText();
     text.summary(view);
@@ -168,7 +169,10 @@ final class InstancesText {
     return job.containsKey("removed") ? "removed" : ABSENT;
   }
 
-  /** A failure of the last run is already in the table of jobs. */
+  /**
+   * Returns a row for the job's latest failure, unless that was its last run, which the jobs table
+   * already shows.
+   */
   private static Stream<List<String>> earlierFailure(Map<?, ?> job) {
     var run = object(job, "lastFailure");
     return run.isEmpty() || run.equals(object(job, "lastRun"))

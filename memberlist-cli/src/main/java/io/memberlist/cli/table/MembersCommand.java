@@ -38,7 +38,7 @@ public final class MembersCommand implements Callable<Integer> {
 
   private final Stdio stdio;
 
-  /** A command that has not run. */
+  /** Creates the command. */
   public MembersCommand(Stdio stdio) {
     this.stdio = stdio;
   }

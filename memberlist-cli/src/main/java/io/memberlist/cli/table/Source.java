@@ -4,13 +4,14 @@ import io.memberlist.Node;
 import java.io.IOException;
 import java.util.List;
 
-/** Where a member table comes from. */
+/** A node or application from which the member table can be read. */
 interface Source {
 
   /**
-   * The table as it is now, in no order.
+   * Returns the current members, in no particular order.
    *
-   * @throws IOException with one sentence that says whom it asked and what helps
+   * @throws IOException with a one-line message that names the address and, where possible, a
+   *     remedy
    */
   List<Node> read() throws IOException;
 }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Whom to ask for the table. */
+/** Options that select the node or application to query. */
 final class SourceOptions {
 
   private static final String RESOLVER_FILE = "/etc/resolv.conf";
@@ -42,7 +42,7 @@ final class SourceOptions {
       description = "Time limit for an answer; default ${DEFAULT-VALUE}.")
   private Duration timeout = Duration.ofSeconds(10);
 
-  /** The source for a command; what is wrong about it is wrong usage. */
+  /** Returns the selected source, and reports invalid options as a usage error. */
   Source source(CommandSpec command) throws IOException {
     try {
       return source();
@@ -72,7 +72,7 @@ final class SourceOptions {
         "give either --join HOST:PORT of a member or --url URL of an application");
   }
 
-  /** Who is asked. */
+  /** Returns the queried address for display. */
   String text() {
     return url != null ? ActuatorSource.withoutUser(url) : String.valueOf(join);
   }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The table as last read, and events from the differences to the next reading. */
+/** Keeps the latest member table and emits an event for each change. */
 final class TableChanges {
 
   private final Events events;
@@ -22,12 +22,12 @@ final class TableChanges {
     this.events = events;
   }
 
-  /** The table, by name. */
+  /** Returns the members, sorted by name. */
   Collection<Node> nodes() {
     return known.values();
   }
 
-  /** Takes the next reading; whether anything has changed. */
+  /** Replaces the table, emits the events, and returns whether anything changed. */
   boolean read(List<Node> nodes) {
     var before = known;
     known = new TreeMap<>();

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Nodes as aligned text. */
+/** Formats members as a text table. */
 final class TableText {
 
   private static final List<String> HEAD =
@@ -25,7 +25,7 @@ final class TableText {
     return aligned(lines, colour);
   }
 
-  /** Aligns lines of equally many cells. Only the states of members have a colour. */
+  /** Aligns rows of equal length into columns. Only member states are coloured. */
   static String aligned(List<List<String>> lines, boolean colour) {
     var widths = new int[lines.get(0).size()];
     for (var line : lines) {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Reads the member table again and again and tells what changed. */
+/** Polls the member table and prints the changes. */
 @Command(
     name = "watch",
     description = {
@@ -67,7 +67,7 @@ public final class WatchCommand implements Callable<Integer> {
 
   private final Stdio stdio;
 
-  /** A command that has not run. */
+  /** Creates the command. */
   public WatchCommand(Stdio stdio) {
     this.stdio = stdio;
   }
@@ -92,7 +92,7 @@ public final class WatchCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** Something done with each reading. */
+  /** An action that runs once per poll. */
   @FunctionalInterface
   private interface Reading {
     void take(boolean first) throws IOException;
@@ -114,7 +114,10 @@ public final class WatchCommand implements Callable<Integer> {
     repeat(first -> read(source, table, events, first));
   }
 
-  /** Whether anything has changed. A source that fails at first always will; later it may pass. */
+  /**
+   * Polls once and returns whether there is anything new. A failure on the first poll is thrown;
+   * later ones may be temporary, so they become events.
+   */
   private static boolean read(Source source, TableChanges table, Events events, boolean first)
       throws IOException {
     try {
@@ -129,7 +132,10 @@ public final class WatchCommand implements Callable<Integer> {
     }
   }
 
-  /** The last events stand below the table; without a terminal only what is new is printed. */
+  /**
+   * Prints the table with recent events below it. A terminal is redrawn on each poll; other output
+   * is written only after a change.
+   */
   private void show(Source source) throws IOException, InterruptedException {
     boolean terminal = stdio.terminal();
     var written = new ByteArrayOutputStream();

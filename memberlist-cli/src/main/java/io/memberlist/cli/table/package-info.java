@@ -1,5 +1,5 @@
 /**
- * The member table of a cluster or application, read from outside.
+ * Commands that query a cluster or application without joining it.
  *
  * <p>Start at {@link io.memberlist.cli.table.MembersCommand}.
  */
