@@ -1,4 +1,4 @@
-/** Charts by uPlot: styles through the CSSOM only, so the content security policy holds. */
+/** Draws the charts with uPlot, which sets styles only through the CSSOM, as the content security policy requires. */
 import { html, nothing, render, svg } from './lib/lit-html/lit-html.js';
 import { change, clock } from './words.js';
 
@@ -39,7 +39,7 @@ const DEFINITIONS = [
   },
 ];
 
-/** A line where an incident began. */
+/** Draws a vertical line at the start of each incident. */
 function mark(plot, stories) {
   const { ctx, bbox } = plot;
   ctx.save();
@@ -71,7 +71,7 @@ function options(definition, width, state) {
   };
 }
 
-/** What line belongs to what: never colour alone. */
+/** Renders a legend entry with the line's colour and dash pattern. */
 function swatch([name, tone, dash]) {
   return html`<span><svg width="24" height="8" aria-hidden="true">${svg`<path d="M0 4H24" stroke=${`var(${tone})`} stroke-width="2" stroke-dasharray=${dash?.join(' ') ?? nothing} />`}</svg>${name}</span>`;
 }
@@ -88,14 +88,14 @@ function table(definition, state) {
 export class Charts {
   #plots = new Map();
   #tables = new Set();
-  #last = -Infinity; // the first is drawn at once, however young the page
+  #last = -Infinity; // The first draw is never throttled.
 
   constructor(changed) {
     this.changed = changed;
     new ResizeObserver(() => this.redraw()).observe(document.getElementById('main'));
   }
 
-  /** Colours or sizes have changed. */
+  /** Recreates the charts after a change of theme or size. */
   redraw() {
     this.#plots.forEach((plot) => plot.destroy());
     this.#plots.clear();

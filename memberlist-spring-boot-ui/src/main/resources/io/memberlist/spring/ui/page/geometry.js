@@ -1,10 +1,13 @@
-/** Where members stand in the picture: follows from the sorted names, never moves by itself. */
+/** Lays out the cluster picture. Positions follow from the sorted names, so they are stable between updates. */
 import { natural } from './names.js';
 
 const GOLDEN = 2.39996;
 export const MOST = 600;
 
-/** Angles from 12 o'clock, clockwise, with equal ways between them: equal angles would crowd the flat ends. */
+/**
+ * Returns the angles of evenly spaced points on an ellipse, clockwise from 12 o'clock. Equal angles would crowd the
+ * points at its narrow ends.
+ */
 function evenly(count, rx, ry) {
   const steps = 720;
   const angle = (k) => -Math.PI / 2 + (2 * Math.PI * k) / steps;
@@ -21,7 +24,7 @@ function evenly(count, rx, ry) {
   });
 }
 
-/** Twice as many places as asked for: those between are where a wall may stand. */
+/** Returns 2 * count points on an ellipse: even indices for members, odd ones for a partition line. */
 function ellipse(count, cx, cy, rx, ry) {
   return evenly(2 * count, rx, ry).map((a) => ({ x: cx + rx * Math.cos(a), y: cy + ry * Math.sin(a) }));
 }
@@ -35,7 +38,7 @@ function sunflower(names, cx, cy, rx, ry) {
   });
 }
 
-/** Those that are drawn: all that are not alive, the own node, then by name. */
+/** Returns at most MOST members to draw, preferring the local member and those that are not alive. */
 function chosen(members) {
   if (members.length <= MOST) return members;
   const first = members.filter((m) => m.self || m.s !== 'ALIVE');
@@ -43,12 +46,12 @@ function chosen(members) {
   return first.concat(rest).slice(0, MOST);
 }
 
-/** Between which neighbours of the ring the group changes. */
+/** Returns the indices of the members whose next neighbour on the ring is in another group. */
 function borders(ring, groupOf) {
   return ring.flatMap((name, i) => (groupOf(name) === groupOf(ring[(i + 1) % ring.length]) ? [] : [i]));
 }
 
-/** A line through two points, from edge to edge. */
+/** Returns a line through two points, extended beyond the picture's edges. */
 function across(a, b, width, height) {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const far = width + height;
@@ -57,7 +60,10 @@ function across(a, b, width, height) {
   return [{ x: a.x - ux, y: a.y - uy }, { x: b.x + ux, y: b.y + uy }];
 }
 
-/** Positions by name, radius of discs, and the wall between two groups. */
+/**
+ * Returns the layout (called `plan` elsewhere), including positions by name (`at`) and the line between two partitioned
+ * groups (`wall`).
+ */
 export function layout(all, narrow, groups) {
   const members = chosen(all);
   const names = members.map((m) => m.n).sort(natural);
@@ -103,7 +109,7 @@ export function layout(all, narrow, groups) {
   };
 }
 
-/** Where a message from one member to another breaks on the wall, as a share of its way; null if it does not. */
+/** Returns the fraction of a message's path at which it crosses the partition line, or null. */
 export function breaksAt(plan, from, to) {
   if (!plan.wall || plan.groupOf(from) === plan.groupOf(to)) return null;
   const a = plan.at.get(from);
@@ -116,7 +122,7 @@ export function breaksAt(plan, from, to) {
 export const TILE = 17;
 const TILES_PER_ROW = 4;
 
-/** Places for a member's shards: in arcs on the side that faces the middle, since its name is on the other. */
+/** Positions a member's shard tiles in arcs facing the centre, which leaves the outside for its name. */
 export function tilePlaces(plan, name, count, width) {
   const at = plan.at.get(name);
   const inward = plan.at.size === 1 ? -Math.PI / 2 : Math.atan2(plan.height / 2 - at.y, plan.width / 2 - at.x);
@@ -125,7 +131,7 @@ export function tilePlaces(plan, name, count, width) {
     const row = Math.floor(i / TILES_PER_ROW);
     const inRow = Math.min(TILES_PER_ROW, count - row * TILES_PER_ROW);
     const r = plan.radius + 14 + width / 2 + row * step;
-    // the numbers rise from left to right, whichever side the arc is on
+    // Shard numbers increase from left to right, whether the arc is above or below the member.
     const angle = inward + (Math.sin(inward) > 0 ? -1 : 1) * ((i % TILES_PER_ROW) - (inRow - 1) / 2) * (step / r);
     return { x: at.x + r * Math.cos(angle), y: at.y + r * Math.sin(angle) };
   });
@@ -148,7 +154,7 @@ function over(a, b) {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
-/** Beside, below or above a disc, at that distance: how the text is aligned, and what it covers. */
+/** Returns the offset, text anchor and bounding box of a label on one side of a member. */
 function placed(at, side, away, width, lines) {
   const tall = lines * LINE;
   const x = side === 'right' ? away : side === 'left' ? -away : 0;
@@ -160,8 +166,8 @@ function placed(at, side, away, width, lines) {
 }
 
 /**
- * Places for labels, so that none touches another one, a member or a tile. Who comes first has the choice; who finds
- * no place has no label. Each is `{ n, lines }`. Among hundreds of members a label may cover those without one.
+ * Positions the `wanted` labels, each `{ n, lines }`, in order, and omits those that find no free space. A label
+ * overlaps no label, shard tile or member, except unlabelled members in a large cluster.
  */
 export function labels(plan, wanted, tiles = []) {
   const named = new Set(wanted.map(({ n }) => n));
@@ -189,13 +195,13 @@ export function labels(plan, wanted, tiles = []) {
   return found;
 }
 
-/** Seeds that have not answered: at the edge, around the own node, which is alone in the middle. */
+/** Positions the unreachable seeds in a ring around the local member. */
 export function seedPlaces(seeds, plan) {
   const places = ellipse(seeds.length, plan.width / 2, plan.height / 2, plan.width * 0.33, plan.height * 0.33);
   return seeds.map((seed, i) => [seed, places[2 * i]]);
 }
 
-/** An arc from 12 o'clock, clockwise. */
+/** Returns an SVG path for the fraction `share` of a circle, clockwise from 12 o'clock. */
 export function arc(r, share) {
   const s = Math.min(0.9999, Math.max(0.0001, share));
   const a = 2 * Math.PI * s - Math.PI / 2;

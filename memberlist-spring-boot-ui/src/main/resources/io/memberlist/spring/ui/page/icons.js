@@ -1,4 +1,4 @@
-/** Shapes of states: colour alone never tells one, because not everybody sees it. */
+/** Icons for member states. Each state has its own shape, for colour-blind users. */
 import { html, svg } from './lib/lit-html/lit-html.js';
 import { STATES, safeParts } from './words.js';
 
@@ -37,7 +37,7 @@ export function stateIcon(s) {
   return icon(STATES[s]?.tone ?? 'left');
 }
 
-/** A name, tag or text of others: text only, odd characters shown as what they are. */
+/** Renders untrusted text, showing control and bidirectional characters as code points. */
 export function safe(text) {
   const parts = safeParts(text);
   if (parts.every((p) => p.text)) {

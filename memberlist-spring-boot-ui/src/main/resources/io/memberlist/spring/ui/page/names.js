@@ -1,17 +1,17 @@
-/** Names as people read them: in natural order, and shortened where there is no room. */
+/** Sorts and shortens member names for display. */
 
 const collator = new Intl.Collator('en', { numeric: true });
 const PARTS = /[-._:/]/;
 
-/** Names that are this short tell members apart as they are. */
+/** `distinct` leaves names unchanged if none is longer than this. */
 const SHORT = 14;
 
-/** demo-2 comes before demo-10. */
+/** Compares names so that demo-2 comes before demo-10. */
 export function natural(a, b) {
   return collator.compare(a, b) || (a < b ? -1 : Number(a > b));
 }
 
-/** How much all names begin with, up to the last separator in it. */
+/** Returns the length of the names' common prefix, up to its last separator. */
 function shared(names) {
   const first = names[0];
   let n = 0;
@@ -24,7 +24,7 @@ function reversed(text) {
   return [...text].reverse().join('');
 }
 
-/** A function that cuts away what all these names share. */
+/** Returns a function that strips the prefix and suffix common to all `names`. */
 export function distinct(names) {
   if (names.length < 2 || names.every((name) => name.length <= SHORT)) return (name) => name;
   const begin = shared(names);
@@ -32,12 +32,12 @@ export function distinct(names) {
   return (name) => name.slice(begin, name.length - end) || name;
 }
 
-/** A name without a host's domain, and without the hash in the middle of a pod's name. */
+/** Removes the domain from a host name, or the hash from a pod name. */
 export function brief(name) {
   return name.replace(/(?<=[a-z].*)\.[a-z][a-z\d.-]*$/i, '').replace(/-[a-z\d]{8,10}-(?=[a-z\d]{5}$)/, '…');
 }
 
-/** What there is room for: both ends, since names mostly differ there. */
+/** Shortens a name to `most` characters. Keeps both ends, where names usually differ. */
 export function fitted(name, most) {
   const c = [...name];
   if (c.length <= most) return name;

@@ -1,13 +1,10 @@
-/**
- * Plays an incident again, one step after the other: who was doubted, who was asked, who told whom. Only the
- * messages that carried the news are shown.
- */
+/** Replays an incident step by step, showing only the messages that belong to it. */
 import { step } from './words.js';
 
 const FRAME_MS = 1800;
 const BECOMES = { suspected: 'SUSPECT', failed: 'DEAD', refuted: 'ALIVE', returned: 'ALIVE', left: 'LEFT' };
 
-/** The messages of a step, as those of the stream: after, kind, from, to, arrived. */
+/** Returns a step's messages in the format of `traffic` events: [delay, kind, from, to, arrived]. */
 function messages(s, self, by) {
   switch (s.k) {
     case 'ping-unanswered': return [[0, 'p', s.by, s.n, 0]];
@@ -18,7 +15,7 @@ function messages(s, self, by) {
   }
 }
 
-/** One frame for each step, and one for each member that heard the news from another one. */
+/** Returns one frame per step, plus frames that show the news spreading between members. */
 function frames(story, self) {
   const all = [];
   const states = new Map();
@@ -51,7 +48,7 @@ export class Replay {
   #timer = 0;
   #shown;
 
-  /** `shown` is called whenever another frame is to be seen, with its messages. */
+  /** `shown` is called with a frame's messages whenever that frame is displayed. */
   constructor(story, self, shown) {
     this.id = story.id;
     this.frames = frames(story, self);
@@ -63,7 +60,7 @@ export class Replay {
     return this.frames[this.at];
   }
 
-  /** The members as they were then: who had not had any trouble yet was alive. */
+  /** Returns the members as of the current frame. Those whose state first changes in a later frame count as alive. */
   members(everyone) {
     const { states } = this.frame();
     const all = new Map();

@@ -1,6 +1,6 @@
 /**
- * Messages in motion: one canvas over the picture, painted only while
- * something moves. A real message takes less than a millisecond; here it takes 900.
+ * Animates messages on a canvas over the cluster picture, painting only while something moves. Each message is slowed
+ * down to 900 ms.
  */
 
 import { breaksAt } from './geometry.js';
@@ -10,7 +10,7 @@ const MOST = 150;
 const LOST_AT = 0.72;
 const COLORS = { p: '--ping', i: '--indirect', g: '--gossip', s: '--sync', u: '--left' };
 
-/** Pings and exchanges come back: the answer belongs to them. */
+/** Pings and member list syncs are drawn as round trips, to include their replies. */
 const RETURNS = { p: true, s: true };
 
 export class Traffic {
@@ -21,7 +21,7 @@ export class Traffic {
   #moving = [];
   #frame = 0;
 
-  /** Takes the canvas and where members stand; both may be others than before. */
+  /** Sets the canvas and the members' positions, either of which may have changed. */
   place(canvas, plan) {
     if (canvas !== this.#canvas) {
       this.#canvas = canvas;
@@ -32,15 +32,15 @@ export class Traffic {
     this.#run();
   }
 
-  /** Colours have changed. */
+  /** Discards the cached colours after a theme change. */
   recolor() {
     this.#colors = null;
   }
 
-  /** Whether that member is known to receive nothing. */
+  /** Returns whether a member is known to receive no messages. */
   deaf = () => false;
 
-  /** Data of a `traffic` event. */
+  /** Animates the messages of a `traffic` event. */
   show(event) {
     if (document.hidden) return;
     const now = performance.now();
@@ -51,14 +51,14 @@ export class Traffic {
     this.#run();
   }
 
-  /** Where a message ends that does not arrive: at the wall, at a member that has stopped, or somewhere. */
+  /** Returns whether a message is lost and, if so, the fraction of its path at which it stops. */
   #fate(from, to, arrived) {
     const wall = this.#plan && breaksAt(this.#plan, from, to);
     if (typeof wall === 'number') return { lost: true, end: wall };
     return this.deaf(to) ? { lost: true, end: 0.98 } : { lost: !arrived, end: LOST_AT };
   }
 
-  /** Nothing moves any more. */
+  /** Stops the animation and clears the canvas. */
   stop() {
     this.#moving = [];
     cancelAnimationFrame(this.#frame);
@@ -81,7 +81,7 @@ export class Traffic {
     c?.getContext('2d').clearRect(0, 0, c.width, c.height);
   }
 
-  /** From the coordinates of the picture to those of the canvas; measured once per size. */
+  /** Sizes the canvas, and caches the transform from SVG to canvas coordinates. */
   #measure() {
     const canvas = this.#canvas;
     const svg = canvas.parentElement.querySelector('svg');
@@ -149,7 +149,7 @@ export class Traffic {
   }
 }
 
-/** Never colour alone: each kind has its shape. */
+/** Draws a message. Each kind has its own shape, for colour-blind users. */
 function shape(g, kind, at, angle, r) {
   g.save();
   g.translate(at.x, at.y);

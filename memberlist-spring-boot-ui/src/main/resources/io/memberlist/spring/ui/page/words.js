@@ -1,4 +1,4 @@
-/** Every sentence of the page; the only place with text. Pure functions of the state. */
+/** Pure functions that turn the state into the page's headlines, labels and other text. */
 import { natural } from './names.js';
 
 export const STATES = {
@@ -8,7 +8,7 @@ export const STATES = {
   LEFT: { tone: 'left', word: 'Left', order: 2 },
 };
 
-/** The worst first. */
+/** Severity levels, worst first. */
 export const TONES = ['dead', 'suspect', 'info', 'alive'];
 
 const LATELY_MS = 60_000;
@@ -42,7 +42,7 @@ export function clock(t, millis = false) {
   return millis ? `${text}.${pad(d.getMilliseconds(), 3)}` : text;
 }
 
-/** Hours and minutes, with the date if that was not today. */
+/** Formats a time as hours and minutes, with the date unless it is today. */
 export function since(t, now) {
   const d = new Date(t);
   const time = `${pad(d.getHours())}:${pad(d.getMinutes())}`;
@@ -56,7 +56,7 @@ export function counts(members) {
   return n;
 }
 
-/** "a", "a and b", "a, b and c", "a, b and 4 others". */
+/** Joins names as "a and b", "a, b and c" or "a, b and 4 others". */
 export function list(names) {
   const shown = names.length > NAMED ? [...names.slice(0, NAMED - 1), `${names.length - NAMED + 1} others`] : names;
   return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
@@ -67,7 +67,7 @@ function decision(member, now) {
   return member.suspicion ? `decision in ${seconds(left)}` : 'decision soon';
 }
 
-/** Who could not reach that member, as the last incident with it tells. */
+/** Returns the members that could not reach `name` in its latest incident. */
 function accusers(state, name) {
   const story = (state.stories ?? []).find((s) => s.members?.[name]);
   const by = (story?.steps ?? []).filter((s) => s.n === name || s.also?.includes(name)).flatMap((s) => (s.k === 'suspected' ? s.by : s.k === 'confirmed' ? [s.by] : []));
@@ -159,9 +159,9 @@ function alone(state, now) {
 }
 
 /**
- * The sentence, its reason, its tone, and a key that changes when it should be announced. `about` has the members
- * whose absence it reports. The worst comes first: a cut network, then many or fresh losses, a doubt, somebody
- * who comes and goes, and losses of long ago.
+ * Returns the headline about membership. Screen readers announce it when `key` changes, and `about` lists the members
+ * it concerns. The order of priority is: a partition, many failures, suspicions, recent failures, a flapping member,
+ * old failures.
  */
 function membership(state, now) {
   const members = [...state.everyone.values()];
@@ -204,7 +204,7 @@ function membership(state, now) {
   return { tone: 'alive', text: `${plural(here, 'member')}, all healthy`, reason: 'Every member answers.', key: `healthy ${here}` };
 }
 
-/** The codes of the server's problems: the tone, what has the problem, and how. Any other is a warning. */
+/** Maps the server's problem codes to [severity, noun, description]. Any other code is shown as a warning. */
 const PROBLEMS = new Map([
   ['INSTANCE_FAILED', ['dead', 'instance', 'failed']], ['MEMBER_FAILED', ['dead', 'member', 'failed']],
   ['JOB_FAILED', ['dead', 'job', 'failed']], ['JOB_LOST', ['dead', 'run', 'lost']], ['JOB_LATE', ['dead', 'job', 'late']],
@@ -222,13 +222,13 @@ export function problemsOf(state, name) {
   return (state.overview?.problems ?? []).filter((p) => p.instance === name);
 }
 
-/** "job failed": the first problem of a member, where there is room for two words. */
+/** Returns a short label for a member's first problem, such as "job failed". */
 export function problemLabel([problem]) {
   const [, what, how = 'has a problem'] = PROBLEMS.get(problem.code) ?? [];
   return problem.jobs ? `${what} ${how}` : how;
 }
 
-/** "1 job failed, 2 instances behind". Jobs that wait for one scheduler are one problem. */
+/** Summarises problems as "1 job failed, 2 instances behind". One problem may cover several jobs. */
 function problemKinds(problems) {
   const parts = [...PROBLEMS].flatMap(([code, [, what, how]]) => {
     const some = problems.filter((p) => p.code === code);
@@ -238,7 +238,7 @@ function problemKinds(problems) {
   return [...parts, ...(others ? [plural(others, 'warning')] : [])].join(', ');
 }
 
-/** What differs among the instances or is not known of them, which is shown but is no problem. */
+/** Returns notes that do not count as problems, such as differing versions or instances that cannot be queried. */
 function remarks(view) {
   const unasked = view.instances.filter((one) => ['TOO_OLD', 'REFUSED'].includes(one.answer)).length;
   return [
@@ -250,15 +250,15 @@ function remarks(view) {
 }
 
 /**
- * The headline: trouble with members comes first, then the problems as the server has decided them. It is green only
- * if there is neither. `more` is the part of the page that has the details.
+ * Returns the headline. Membership trouble takes priority over the problems that the server reports. The headline is
+ * green only if there is neither. `more` is the ID of the section with details.
  */
 export function verdict(state, now) {
   const members = membership(state, now);
   const view = state.overview;
   if (!view) return members;
   if (!view.instances) {
-    // only the answer tells whether a missing member has been replaced
+    // A missing member may have been replaced, which is unknown until the overview arrives.
     const undecided = members.tone === 'alive' || (view.pending && members.key.startsWith('missing '));
     const here = plural([...state.everyone.values()].filter((m) => m.s === 'ALIVE').length, 'member');
     return undecided ? { tone: 'info', text: here, reason: view.notice ?? 'Asking the instances about their jobs and events…', key: 'asking' } : members;
@@ -282,7 +282,7 @@ function differ(instances, field) {
   return new Set(instances.filter((one) => one.answer === 'ANSWERED').map((one) => one[field])).size > 1;
 }
 
-/** Which versions run, in a line. */
+/** Returns a one-line summary of the instances' versions. */
 export function versions(instances) {
   const answered = instances.filter((one) => one.answer === 'ANSWERED');
   const where = (field) => [...new Set(answered.map((one) => one[field]))]
@@ -303,7 +303,7 @@ const WITHOUT_REPORT = {
   UNREADABLE: ['suspect', 'Unreadable answer', 'Its log may say why.'],
 };
 
-/** A member in the table: tone, word, and an explanation if it needs one. `one` is its report, if it was asked. */
+/** Returns [severity, label, explanation] for a member's table row. `one` is the member's report, if any. */
 export function memberState(m, one, problems) {
   const { tone, word } = STATES[m.s] ?? { tone: 'left', word: m.s };
   if (m.s !== 'ALIVE') return [tone, word, ''];
@@ -316,7 +316,7 @@ export function memberState(m, one, problems) {
 
 const JOB_PROBLEMS = { JOB_LATE: 'Late', JOB_LOST: 'Lost', JOB_FAILED: 'Failed' };
 
-/** A job in the table: tone and word. */
+/** Returns [severity, label] for a job's table row. */
 export function jobState(job, problems) {
   const words = problems.filter((p) => p.jobs?.includes(job.name)).map((p) => JOB_PROBLEMS[p.code]);
   if (words.length) return ['dead', words.join(', ')];
@@ -335,19 +335,19 @@ function moment(t, now) {
   return `${since(t, now)}:${pad(new Date(t).getSeconds())}`;
 }
 
-/** An ISO time as the reader's own, with its age. */
+/** Formats a past ISO timestamp as local time, with its age. */
 export function ago(time, now) {
   const t = Date.parse(time);
   return `${moment(t, now)} (${age(now - t)} ago)`;
 }
 
-/** The same for a time that is to come, or has only just passed. */
+/** Formats an ISO timestamp as local time, with the time remaining or "due". */
 export function ahead(time, now) {
   const t = Date.parse(time);
   return `${moment(t, now)} (${t > now ? `in ${age(t - now)}` : 'due'})`;
 }
 
-/** What the tab shows: the mark of its icon, and its title. */
+/** Returns the browser tab's icon name and title. */
 export function title(state) {
   const n = counts([...state.everyone.values()]);
   const app = state.hello?.application ?? '';
@@ -366,14 +366,14 @@ function asked(s) {
   return `asked ${list(via)}${tcp}${nacks}`;
 }
 
-/** How many messages there were: what is said while nothing moves. */
+/** Returns the sentence with message counts that is shown while the animation is off. */
 export function lastSecond(rates) {
   if (!rates) return 'Counting messages…';
   const parts = [[rates.ping, 'ping or answer', 'pings and answers'], [rates.gossip, 'gossip message'], [rates.sync, 'member list sync'], [rates.user, 'application message']];
   return `In the last second: ${parts.filter(([n], i) => n || i < 2).map(([n, word, many]) => (many && n !== 1 ? `${n} ${many}` : plural(n, word))).join(', ')}.`;
 }
 
-/** A step of an incident: tone, sentence, reason. */
+/** Returns [severity, sentence, reason] for a step of an incident. */
 export function step(s, several = false) {
   const who = list([s.n, ...(s.also ?? [])].filter(Boolean));
   const is = s.also?.length ? 'are' : 'is';
@@ -394,7 +394,7 @@ export function step(s, several = false) {
   }
 }
 
-/** An incident in a line: when, who, how it ended. */
+/** Summarises an incident in one line: its start, members and outcome. */
 export function incident(story, now, replaced = []) {
   const names = Object.keys(story.members ?? {}).sort(natural);
   const fates = Object.entries(story.members ?? {}).map(([name, fate]) => (fate === 'MISSING' && replaced.some((one) => one.name === name) ? 'REPLACED' : fate));
@@ -412,7 +412,7 @@ export function incident(story, now, replaced = []) {
   return `${since(first, now)} ${who}: ${end}`;
 }
 
-/** Where several members need other words than one. */
+/** Plural wording for timeline entries about several members. */
 const KINDS_OF_MANY = {
   failed: 'are missing', updated: 'changed their tags', suspected: 'are suspected', refuted: 'answered after all', conflict: 'have name conflicts', reaped: 'were removed from the list',
 };
@@ -425,14 +425,14 @@ const KINDS = {
   shards: ['info', 'shards'], job: ['info', 'job'], event: ['info', 'event'], key: ['info', 'key'], control: ['info', 'command'], restarted: ['info', 'The application was restarted'],
 };
 
-/** What the choice of the time line offers. */
+/** Labels for the timeline's filter. */
 export const KIND_NAMES = {
   joined: 'joined', left: 'left', failed: 'missing', updated: 'tags', suspected: 'suspected', refuted: 'answered after all', conflict: 'name conflicts',
   reaped: 'removed from the list', started: 'started', stopped: 'stopped', 'join-failed': 'failed to join', 'joined-cluster': 'joined a cluster', event: 'events',
   shards: 'moved shards', job: 'the job', key: 'keys', control: 'your commands', restarted: 'restarts',
 };
 
-/** An entry of the time line: tone, subject, sentence. */
+/** Returns [severity, subject, sentence] for a timeline entry. */
 export function entry(e) {
   const [tone, words] = KINDS[e.k] ?? ['info', e.k];
   if (e.count) {
@@ -448,20 +448,20 @@ export function entry(e) {
   return [tone, e.n ?? '', words + by];
 }
 
-/** A change as the server names it, "demo-1 failed", as a sentence. */
+/** Rewords a change from the server: "demo-1 failed" becomes "demo-1 is missing". */
 export function change(what) {
   const at = what.lastIndexOf(' ');
   return `${what.slice(0, at)} ${KINDS[what.slice(at + 1)]?.[1] ?? what.slice(at + 1)}`;
 }
 
-/** How a member finds itself: 0 is the best. */
+/** Formats a member's health score, where 0 is best. */
 export function healthy(score) {
   return score === undefined ? '–' : score === 0 ? 'ok' : `slow (${score})`;
 }
 
 export const kinds = Object.keys(KINDS);
 
-/** What a screen reader hears of a member of the picture. */
+/** Returns the screen reader label for a member in the picture. */
 export function memberLabel(m, now, problems) {
   let text = `${m.n}, ${STATES[m.s]?.word.toLowerCase() ?? m.s}`;
   if (m.self) text += ', this node';
@@ -470,7 +470,7 @@ export function memberLabel(m, now, problems) {
   return text;
 }
 
-/** What the tiles in the picture mean; `tile` is any of them. */
+/** Returns the legend text for the shard tiles; `tile` is any one of them. */
 export function shardsShown(table, tile) {
   const all = plural(table.count, 'shard');
   if (!table.owners.length) return `${all}, without an owner`;
@@ -482,7 +482,7 @@ export function shardsOwned(owner, most) {
   return owner.numbers && owner.count <= most ? owner.numbers.join(', ') : plural(owner.count, 'shard');
 }
 
-/** Text of others: control and bidirectional characters become visible boxes. */
+/** Control and bidirectional characters, which are shown as code points in untrusted text. */
 const ODD = /[\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/u;
 
 export function safeParts(text) {

@@ -1,4 +1,4 @@
-/** What all instances of the application say about themselves: one card for each question of an operator. */
+/** Renders the instances' reports as cards: jobs, caches, settings, key owners and advice. */
 import { html, nothing } from '../lib/lit-html/lit-html.js';
 import { marked, safe } from '../icons.js';
 import { now } from '../stream.js';
@@ -15,7 +15,7 @@ function listed(names, noun) {
   return names.length > NAMES ? html`<details><summary>${plural(names.length, noun)}</summary>${safe(names.join(', '))}</details>` : safe(names.join(', '));
 }
 
-/** One failure clears every cache on every instance, so there is a row for each cause, the latest first. */
+/** Renders cache clears with one row per cause, latest first, because one failure clears all caches. */
 function caches(view, ui, t) {
   if (!view.caches.length) return nothing;
   const clears = view.caches.flatMap(({ name, clears: own }) => own.map((clear) => ({ ...clear, name, why: `${clear.cause} ${clear.reason}` })))
@@ -66,7 +66,7 @@ function found(answer) {
   const owner = (name) => html`<b>${safe(name ?? 'nobody')}</b>`;
   const belongs = (name) => html`“${safe(answer.key)}” belongs to ${owner(name)}`;
   if (!answer.shards.length) return html`<p>${belongs(answer.owner)}</p>`;
-  // Each kind of work divides the keys in its own way, so one key can have several owners.
+  // Each named set of shards assigns keys separately, so one key can have several owners.
   return html`${answer.shards.map((one) => html`<p>For <b>${safe(one.name)}</b>, ${belongs(one.owner)}, in shard ${one.shard}</p>`)}
     <p class="soft">For work without shards, if the application has any, ${belongs(answer.owner)}</p>`;
 }

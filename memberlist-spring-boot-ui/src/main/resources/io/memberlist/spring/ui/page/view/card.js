@@ -1,4 +1,4 @@
-/** A card with a table that shows its first rows, and the rest on request. */
+/** Renders cards, and tables with a "show more" button. */
 import { html, nothing } from '../lib/lit-html/lit-html.js';
 import { safe } from '../icons.js';
 
@@ -9,7 +9,10 @@ export function card(id, title, note, body, wide = true) {
     <div class="head"><h2 id="${id}-head">${title}</h2><span class="soft">${safe(note)}</span></div>${body}</section>`;
 }
 
-/** On a narrow screen each row becomes a block, which needs the roles to stay a table. Empty cells are left out there. */
+/**
+ * Renders a table. Narrow screens show rows as blocks and hide empty cells; the ARIA roles keep it a table for screen
+ * readers.
+ */
 export function table(id, heads, rows, ui) {
   const shown = ui.expanded.has(id) ? rows : rows.slice(0, ROWS);
   return html`<table role="table" class="stacked" aria-labelledby="${id}-head">

@@ -30,12 +30,12 @@ function events(state, name) {
   return own.length ? own.map((e) => html`<div><time>${clock(e.t)}</time> ${entry(e)[2]}</div>`) : nothing;
 }
 
-/** The live page of another instance of this application, as far as its address is known. */
+/** Returns the URL of the live page of another instance of this application, or null. */
 export function pageOf(m, state) {
   const own = [...state.members.values()].find((one) => one.self);
   const port = m.tags?.['boot.port'];
   if (m.self || m.s !== 'ALIVE' || m.tags?.['boot.app'] !== own?.tags?.['boot.app']) return null;
-  // tags come from other members: a port such as "1@example.org" would change the host
+  // Tags are untrusted: a port such as "1@example.org" would change the URL's host.
   if (!/^\d{1,5}$/.test(port)) return null;
   const named = /^[\w.-]+$/.test(m.tags['boot.host'] ?? '');
   const host = named ? m.tags['boot.host'] : m.a.slice(0, m.a.lastIndexOf(':'));
@@ -47,7 +47,7 @@ function page(m, state) {
   return url ? html`<a href=${url}>${url}</a>` : nothing;
 }
 
-/** Everything about the selected member. */
+/** Renders the selected member's details. */
 export function detail(state, ui) {
   const m = state.everyone.get(ui.selected);
   if (!m) return nothing;

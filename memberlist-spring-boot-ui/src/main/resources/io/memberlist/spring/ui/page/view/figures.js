@@ -12,7 +12,7 @@ function members(state) {
   return figure('figure-members', 'Members', (n.ALIVE + n.SUSPECT).toLocaleString('en'), more.join(', ') || 'nobody is missing');
 }
 
-/** How fast news travels: measured if all members are in this process, else what is to be expected. */
+/** Renders how long an update takes to reach all members: measured if they all run in this process, else estimated. */
 function news(state) {
   const s = state.spread;
   const usual = state.expected ? `about ${(state.expected / 1000).toFixed(1)} s` : '–';

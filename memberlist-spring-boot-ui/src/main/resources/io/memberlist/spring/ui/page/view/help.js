@@ -8,7 +8,7 @@ const KEYS = [
   ['?', 'this help', true],
 ];
 
-/** What the keys do, and a switch for those that are single characters (WCAG 2.1.4). */
+/** Renders the help dialog, with a switch to disable single-key shortcuts (WCAG 2.1.4). */
 export function help(ui) {
   return html`<div class="head"><h2 id="help-head">Keyboard shortcuts</h2><span class="soft"></span>
       <button type="button" @click=${ui.closeHelp}>Close</button></div>

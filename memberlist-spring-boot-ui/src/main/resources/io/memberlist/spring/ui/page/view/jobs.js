@@ -1,4 +1,4 @@
-/** The jobs of all instances. The server says which of them have a problem. */
+/** Renders the jobs of all instances. The server decides which have a problem. */
 import { html, nothing } from '../lib/lit-html/lit-html.js';
 import { marked, safe } from '../icons.js';
 import { ago, ahead, jobState, took, TONES } from '../words.js';
@@ -6,7 +6,7 @@ import { card, table } from './card.js';
 
 const line = (content) => html`<div class="soft">${content}</div>`;
 
-/** A long name of a class or method breaks at its dots. */
+/** Lets a long class or method name wrap at its dots. */
 const dotted = (name) => name.split(/(?<=\.)/).map((part) => html`${safe(part)}<wbr>`);
 
 function present(job, [tone, word], t) {
@@ -26,7 +26,7 @@ function nextRun(job, t) {
   return html`${job.nextRun ? ahead(job.nextRun, t) : '–'}${line(job.instance === undefined ? 'no instance has it' : html`on ${safe(job.instance)}`)}`;
 }
 
-/** When and where is left out if the last run already says it. */
+/** Renders a job's latest failure, omitting time and instance if it was also the last run. */
 function failure({ lastFailure: run, lastRun: last }, t) {
   if (!run) return undefined;
   const what = run.outcome === 'LOST' ? 'lost in a crash' : html`<span class="mono">${dotted(run.exception)}</span>`;

@@ -1,4 +1,4 @@
-/** One row for each member: what it reports about the application, or on request what the protocol knows of it. */
+/** Renders the member table, with either application columns or protocol columns. */
 import { html, nothing } from '../lib/lit-html/lit-html.js';
 import { repeat } from '../lib/lit-html/directives/repeat.js';
 import { icon, marked, safe } from '../icons.js';
@@ -29,7 +29,10 @@ function text(m) {
   return [m.n, m.a, `state:${STATES[m.s]?.word ?? m.s}`, ...Object.entries(m.tags ?? {}).map(([k, v]) => `${k}=${v}`)].join(' ').toLowerCase();
 }
 
-/** `by` is the value to sort by. A column with `network` belongs to only one of the two sets. */
+/**
+ * `by` returns the sort key. `network` is true for protocol columns, false for application columns, and absent for
+ * shared ones.
+ */
 const COLUMNS = [
   { id: 'n', head: 'Name', by: ({ m }) => m.n, cell: name },
   { id: 's', head: 'State', by: (row) => row.order, cell: (row) => marked(row.tone, row.word) },
@@ -48,7 +51,10 @@ const COLUMNS = [
   { id: 'problems', head: 'Problems', network: false, kind: 'wide problems', by: (row) => -row.notes.length, cell: ({ notes }) => notes.map((note) => html`<p>${safe(note)}</p>`) },
 ];
 
-/** Without the view of all instances, there is only what the protocol knows. The sample begins with that, too. */
+/**
+ * Returns whether to show the protocol columns, such as address and ping time. They are the only choice if the server
+ * sends no overview of the instances, and the default in the sample app.
+ */
 function showsNetwork(state, ui) {
   return !state.overview || (ui.network ?? Boolean(state.hello.controls));
 }
@@ -74,7 +80,7 @@ function compare(a, b) {
   return natural(String(a), String(b));
 }
 
-/** The rows in the order wanted now: those with problems first, and this application before others. */
+/** Sorts and filters the rows. By default, problems come first, then this application's members. */
 function ordered(rows, state, ui) {
   const by = COLUMNS.find((column) => column.id === ui.sort.column)?.by;
   const own = rows.find(({ m }) => m.self)?.m.tags?.['boot.app'];

@@ -1,6 +1,6 @@
 import { html, nothing } from '../lib/lit-html/lit-html.js';
 
-/** What one can do with a member, at its place in the picture. */
+/** Renders the action menu of a member in the picture. */
 export function menu(ui) {
   if (!ui.menu) return nothing;
   return html`<div id="menu" role="menu" aria-label=${ui.menu} @keydown=${keys(ui)}>
@@ -23,7 +23,7 @@ function keys(ui) {
   };
 }
 
-/** Beside the member, and inside the picture. */
+/** Positions the menu beside the member, within the picture. */
 export function placeMenu(plan, name, stage) {
   const element = document.getElementById('menu');
   const at = plan.at.get(name);

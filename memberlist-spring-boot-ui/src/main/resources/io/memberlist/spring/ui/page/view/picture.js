@@ -54,12 +54,15 @@ function knows(m, state, plan, t, ui) {
   return svg`<circle class="knows" cx=${d} cy=${-d} r="6.5" />`;
 }
 
-/** The problems of a member that answers, which its state alone would not show. A replay shows the past. */
+/**
+ * Returns an alive member's problems, which its state does not show. Returns none during a replay, which shows the
+ * past.
+ */
 function problems(m, state, ui) {
   return m.s === 'ALIVE' && !ui.replay ? problemsOf(state, m.n) : [];
 }
 
-/** What is true of a member, where that is more than its state says: its name has a second line. */
+/** Returns the second line of a member's label, such as "left" or "paused", if any. */
 function truth(m, state, ui, t) {
   if (m.s === 'DEAD') return ui.replay ? 'missing' : `missing ${age(t - m.c)}`;
   if (m.s === 'LEFT') return 'left';
@@ -71,8 +74,8 @@ function truth(m, state, ui, t) {
 }
 
 /**
- * Names by place: those with a problem and the one in focus first; who finds no room has none. They have the longest
- * form in which all differ and find room.
+ * Returns the labels by member name. Selected or hovered members get space first, then those with problems. Names are
+ * shortened further only if some labels do not fit or are identical.
  */
 function names(plan, state, ui, t, shards) {
   const marked = (m) => m.n === ui.hover || m.n === ui.selected || m.n === ui.menu;
@@ -129,7 +132,7 @@ function wall(plan) {
   return svg`<path class="cutline" d="M${a.x.toFixed(0)} ${a.y.toFixed(0)}L${b.x.toFixed(0)} ${b.y.toFixed(0)}" />`;
 }
 
-/** Seeds are shown as long as none has answered, each with its reason. */
+/** Renders the seeds and their join errors until one answers. */
 function seeds(state, plan, t) {
   const join = state.join;
   if (plan.drawn.length !== 1 || !join || join.joined || !join.seeds?.length) return nothing;
@@ -144,7 +147,7 @@ function seed(name, at, reason) {
     <text y="52" class="small">${fitted(reason ?? 'no answer yet', REASON_LENGTH)}</text></g>`;
 }
 
-/** Those with a name are painted last, so that no other member covers it. */
+/** Returns the painting order. In a large cluster, labelled members come last so that their labels stay visible. */
 function inFront(plan, places) {
   return plan.dense ? [...plan.drawn].sort((a, b) => places.has(a.n) - places.has(b.n)) : plan.drawn;
 }
@@ -160,7 +163,7 @@ function key([name, words, form]) {
   return html`<span><svg viewBox="-7 -7 14 14" width="14" height="14" aria-hidden="true" class="message ${name}">${form}</svg>${words}</span>`;
 }
 
-/** With the animation off, a sentence with counts replaces the symbols of messages. */
+/** Renders the legend. With the animation off, message counts replace the message symbols. */
 function legend(state, ui, plan) {
   const messages = ui.moves ? MESSAGES.map(key) : html`<span id="last-second">${ui.lastSecond(lastSecond)}</span>`;
   return html`<div class="legend"><b>Members</b>${Object.values(STATES).map((s) => html`<span>${icon(s.tone)} ${s.word}</span>`)}

@@ -2,7 +2,7 @@ import { html, nothing } from '../lib/lit-html/lit-html.js';
 import { safe } from '../icons.js';
 import { clock } from '../words.js';
 
-/** Over the picture while an incident is played again. */
+/** Renders the playback controls while an incident is replayed. */
 export function replayBar(ui) {
   if (!ui.replay) return nothing;
   const r = ui.replay;

@@ -1,4 +1,4 @@
-/** Shards on the members to which this view assigns them. Nothing is shown if the application has none. */
+/** Renders shards beside their owners, if the application has any. */
 import { html, nothing, svg } from '../lib/lit-html/lit-html.js';
 import { repeat } from '../lib/lit-html/directives/repeat.js';
 import { tilePlaces, TILE } from '../geometry.js';
@@ -9,14 +9,14 @@ import { shardsOwned, shardsShown } from '../words.js';
 const NAME_LENGTH = 32;
 const DIGIT_WIDTH = 7;
 
-/** The picture has room for the shards of one name: the chosen one, else the first. */
+/** Returns the one set of shards that the picture shows: the selected one, or else the first. */
 function shown(state, ui) {
   return state.shards?.find((table) => table.name === ui.shards) ?? state.shards?.[0];
 }
 
 /**
- * One tile per shard, or one per owner with their count where those would not fit. A replay has none, because it
- * shows the past, and neither has a dense picture.
+ * Returns one tile per shard or, if those would not fit, one per owner with a count. Returns none during a replay or in
+ * a large cluster.
  */
 export function tiles(state, ui, plan) {
   const table = shown(state, ui);
@@ -29,10 +29,10 @@ export function tiles(state, ui, plan) {
     return tilePlaces(plan, owner.n, texts.length, width).map((at, i) => ({
       ...at, width, numbered, owner: owner.n, text: texts[i], rank: numbered ? owner.numbers[i] : 0, key: numbered ? texts[i] : `of ${owner.n}`,
     }));
-  }).sort((a, b) => a.rank - b.rank); // a tile that changed its place in the document would jump instead of gliding
+  }).sort((a, b) => a.rank - b.rank); // Keep the DOM order stable, or tiles would jump instead of gliding.
 }
 
-/** The table of members says the same in words, so screen readers skip this. */
+/** Renders the tiles, hidden from screen readers because the member table has the same information. */
 export function tileLayer(all) {
   return svg`<g aria-hidden="true">${repeat(all, (tile) => tile.key, (tile) => svg`<g class="shard" data-owner=${tile.owner}
       transform="translate(${tile.x.toFixed(1)} ${tile.y.toFixed(1)})">
@@ -53,12 +53,15 @@ export function shardLegend(state, ui, all) {
     ${choice(state, ui, table)}</span><span>${shardsShown(table, all[0])}</span></div>`;
 }
 
-/** What is assigned to a member, for each name of shards that it has any of. */
+/** Returns a member's shards, with one entry per named set in which it owns any. */
 export function shardsOf(state, member) {
   return (state.shards ?? []).flatMap((table) => table.owners.filter((owner) => owner.n === member).map((owner) => ({ ...owner, name: table.name })));
 }
 
-/** One line for each name of shards, which lists at most so many numbers. */
+/**
+ * Renders a line per set of shards: the member's shard numbers, or only their count if there are more than `most` or
+ * the server omitted them.
+ */
 export function shardLines(state, member, most = Infinity) {
   const owned = shardsOf(state, member);
   return owned.length ? owned.map((one) => html`<div>${safe(one.name)}: ${shardsOwned(one, most)}</div>`) : nothing;

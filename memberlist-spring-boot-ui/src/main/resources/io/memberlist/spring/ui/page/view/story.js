@@ -4,7 +4,7 @@ import { icon, safe } from '../icons.js';
 import { now } from '../stream.js';
 import { KIND_NAMES, clock, entry, incident as inALine, kinds, step } from '../words.js';
 
-/** The one that was chosen; else one that is not over; else the last. */
+/** Returns the selected incident, or else an ongoing one, or else the latest. */
 export function shownStory(state, ui) {
   return state.stories.find((s) => s.id === ui.story) ?? state.stories.find((s) => s.open) ?? state.stories[0];
 }

@@ -3,7 +3,7 @@ import { icon, safe } from '../icons.js';
 import { now } from '../stream.js';
 import { seconds, verdict as judge } from '../words.js';
 
-/** The sentence as it is shown: what was known last, if the connection is lost. */
+/** Returns the headline, marked as outdated if the connection is lost. */
 export function current(state) {
   const judged = judge(state, now(state));
   if (state.connection !== 'lost') {
@@ -13,7 +13,7 @@ export function current(state) {
   return { ...judged, tone: 'info', text: `Last known, ${seconds(silent)} old: ${judged.text}` };
 }
 
-/** A sentence in which the names of members lead to them. */
+/** Turns the member names in a text into links to their details. */
 export function linked(text, state, ui) {
   const names = [...state.everyone.keys()].filter((n) => text.includes(n)).sort((a, b) => b.length - a.length);
   const parts = [];
