@@ -6,18 +6,21 @@ import reactor.core.CorePublisher;
 import reactor.core.CoreSubscriber;
 
 /**
- * Runs the callables of {@code a.then(b).then(c)} in a loop. Reactor does so itself only while they
- * are not wrapped; it subscribes to a wrapped one from the completion of its predecessor, and a
- * long chain would overflow the stack.
+ * Runs the callable steps of {@code a.then(b).then(c)}, such as {@code Mono.fromCallable}, in a
+ * loop. Once the hooks have wrapped them, Reactor would subscribe to them recursively, and a long
+ * chain would overflow the stack.
  */
 final class CallableSteps {
 
-  /** The step that is telling its chain of its completion, until the chain moves on. */
+  /**
+   * The step whose {@code onComplete} is running on this thread. Cleared when a source that is not
+   * a callable is subscribed to.
+   */
   private static final ThreadLocal<@Nullable Step> COMPLETING = new ThreadLocal<>();
 
   private CallableSteps() {}
 
-  /** Returns whether a subscriber is the one with which {@code then} subscribes to every step. */
+  /** Returns whether a subscriber is Reactor's internal subscriber for a {@code then} chain. */
   static boolean isChain(CoreSubscriber<?> subscriber) {
     return subscriber.getClass().getName().endsWith("$ThenIgnoreMain");
   }
@@ -36,7 +39,10 @@ final class CallableSteps {
     }
   }
 
-  /** Any other step runs its successors itself, which matters to {@code doFinally}, for example. */
+  /**
+   * Makes the steps after a non-callable source run inside its completion signal, instead of in the
+   * loop in {@link #subscribe}. The order matters to {@code doFinally}, for example.
+   */
   static void beforeSubscribing(Publisher<?> source) {
     if (!Entries.isCallable(source) && COMPLETING.get() != null) {
       COMPLETING.set(null);

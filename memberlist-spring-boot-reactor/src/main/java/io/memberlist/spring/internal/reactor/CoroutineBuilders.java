@@ -18,12 +18,13 @@ import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 /**
- * Keeps the coroutine of {@code mono}, {@code flux} or {@code Flow.asFlux} in its subscriber's
- * transaction; Spring runs all Kotlin code of a reactive transaction through one of these.
+ * Keeps a coroutine started by {@code mono}, {@code flux} or {@code Flow.asFlux} in its
+ * subscriber's transaction. Spring runs all Kotlin code of a reactive transaction through these
+ * builders.
  *
- * <p>Coroutines have no hook, so the publisher is built again from its arguments, with an element
- * in its context that binds the transaction on each resumption. Kotlin is optional, and is
- * therefore called by reflection.
+ * <p>Coroutines have no hook, so this class recreates the publisher with a coroutine context that
+ * binds the transaction to the thread on each resumption. Kotlin is optional, so it is called by
+ * reflection.
  */
 final class CoroutineBuilders {
 
@@ -48,7 +49,7 @@ final class CoroutineBuilders {
     return type.getName().startsWith(PACKAGE);
   }
 
-  /** Returns whether an operator of Reactor is one of those that {@link #rebuild} looks into. */
+  /** Returns whether a Reactor operator of this type may start a coroutine. */
   static boolean mayStartOne(Class<?> type) {
     return PRESENT
         && type.getName()
@@ -56,12 +57,18 @@ final class CoroutineBuilders {
                 ".*\\.(MonoCreate|FluxSource|FluxDefer.*|FluxContextWriteRestoringThreadLocals)");
   }
 
-  /** Returns whether the operator being assembled replaces one that is wrapped already. */
+  /**
+   * Returns whether this thread is inside {@link #rebuild}, whose new operator replaces one that is
+   * already wrapped and so needs no wrapper.
+   */
   static boolean isRebuilding() {
     return REBUILDING.get();
   }
 
-  /** Returns the source itself unless it starts a coroutine. */
+  /**
+   * Recreates a source so that any coroutine it starts runs in the transaction of {@code scope}.
+   * Returns the original if that is unnecessary or fails.
+   */
   static CorePublisher<Object> rebuild(
       CorePublisher<Object> source, @Nullable ScopedSubscriber scope) {
     REBUILDING.set(true);
@@ -99,7 +106,7 @@ final class CoroutineBuilders {
             ? source
             : Flux.deferContextual(context -> wrapIfFlow(factory.apply(context)));
       }
-      // With automatic context propagation, Reactor wraps a foreign publisher before any hook.
+      // Automatic context propagation adds this around non-Reactor publishers before hooks run.
       case REACTOR + "FluxContextWriteRestoringThreadLocals" ->
           parent instanceof Flux<Object> flux
                   && build(flux, scope) instanceof Flux<Object> built
@@ -123,7 +130,7 @@ final class CoroutineBuilders {
         Objects.requireNonNull(source, "The Publisher returned by the supplier is null"));
   }
 
-  /** Tells the user of an operator that subscribes to a {@code Flow} by itself, past the hooks. */
+  /** Warns, once, that an operator bypasses the hooks when it subscribes to a {@code Flow}. */
   static void bypassedBy(Publisher<?> operator) {
     if (!warnedOfOperator.getAndSet(true)) {
       log.warn(
@@ -141,14 +148,17 @@ final class CoroutineBuilders {
     return value;
   }
 
-  /** Returns a coroutine context that binds a scope whenever its coroutine runs. */
+  /**
+   * Extends a coroutine context so that {@code scope}'s transaction is bound to the thread whenever
+   * the coroutine runs.
+   */
   static Object withScope(Object context, @Nullable ScopedSubscriber scope)
       throws ReflectiveOperationException {
     return Kotlin.PLUS.invoke(
         context, Kotlin.ELEMENT.invoke(null, ScopedSubscriber.CURRENT, scope));
   }
 
-  /** Loaded when the first coroutine starts. */
+  /** Calls Kotlin by reflection. Loaded only when a coroutine first needs it. */
   private static final class Kotlin {
     static final Class<?> CONTEXT = type("kotlin.coroutines.CoroutineContext");
     static final Class<?> BLOCK = type("kotlin.jvm.functions.Function2");

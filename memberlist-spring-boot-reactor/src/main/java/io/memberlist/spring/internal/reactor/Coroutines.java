@@ -48,7 +48,7 @@ final class Coroutines implements MethodInterceptor, BeanPostProcessor {
     return bean;
   }
 
-  /** The advice goes last, where the transaction has begun. */
+  /** Adds this advice last to a transactional proxy, so that it runs inside the transaction. */
   private void advise(@Nullable Object bean) {
     if (bean instanceof Advised proxy
         && !proxy.isFrozen()

@@ -12,8 +12,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoOperator;
 
 /**
- * Wraps an operator at which a signal can enter a pipeline. Unlike Reactor's lifted operators, the
- * wrappers also bind the transaction while they subscribe.
+ * Wraps operators so that their signals run with the subscriber's transaction bound to the thread.
+ * Unlike wrappers from {@code Operators.lift}, these also bind it while subscribing.
  */
 final class Entries {
 
@@ -26,7 +26,7 @@ final class Entries {
     return source instanceof Flux<Object> flux ? new FluxEntry(flux, kind) : source;
   }
 
-  /** Wraps a {@code Flow}, also one behind a checkpoint, and returns any other source as it is. */
+  /** Wraps a Kotlin {@code Flow}, even after {@code checkpoint()}. Returns other sources as is. */
   static Publisher<Object> wrapIfFlow(Publisher<Object> source) {
     if (OperatorKind.ofAssembled(source) != OperatorKind.FLOW) {
       return source;
@@ -65,8 +65,8 @@ final class Entries {
   }
 
   /**
-   * Answers for the operator, so that automatic context propagation does not take a wrapper for a
-   * foreign publisher and wrap it again.
+   * Delegates a {@code Scannable} query to the wrapped operator. Otherwise automatic context
+   * propagation would treat the wrapper as a non-Reactor publisher and wrap it again.
    */
   @SuppressWarnings("rawtypes")
   private static @Nullable Object scan(Publisher<?> source, Scannable.Attr key) {
@@ -91,7 +91,10 @@ final class Entries {
       Entries.subscribe(mono, kind, parent, actual);
     }
 
-    /** Some sources need not wait, and so allow this call on a thread that must not block. */
+    /**
+     * Delegates to the wrapped {@code Mono}, because some sources never wait and so allow this call
+     * on non-blocking threads.
+     */
     @Override
     public @Nullable Object block() {
       return mono.block();

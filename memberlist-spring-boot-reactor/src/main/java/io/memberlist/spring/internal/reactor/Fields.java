@@ -6,7 +6,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
-/** Reads what a library's object was made from. A field's type changes less than its name. */
+/**
+ * Reads the fields of library objects by reflection. Lookup by type is preferred, because field
+ * names change more often between versions.
+ */
 final class Fields {
 
   private static final ClassValue<Field[]> READABLE =

@@ -1,6 +1,6 @@
 package io.memberlist.spring.internal.reactor;
 
-/** A reactive transaction that the hooks have seen. */
+/** A reactive transaction that the hooks track, and its observer. */
 final class FollowedTransaction {
 
   final TransactionObserver observer;
@@ -10,7 +10,10 @@ final class FollowedTransaction {
     this.observer = observer;
   }
 
-  /** Notes that the commit goes to the database, unlike that of a transaction that has joined. */
+  /**
+   * Records that the real database commit is starting, as opposed to the commit of an inner
+   * transaction that only participates.
+   */
   void beforeDecisiveCommit() {
     decisive = true;
   }

@@ -10,16 +10,14 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import reactor.core.publisher.Mono;
 
-/** Tells the user that Reactor has been hooked, and whether the hooks know this Reactor. */
+/** Logs that the hooks are installed, and warns if they do not support this Reactor version. */
 final class HookNotices {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
   private static final List<String> KNOWN_VERSIONS = List.of("3.7.", "3.8.", "3.9.");
 
-  /**
-   * What the hooks recognize by name, and would overlook under another: classes and their fields.
-   */
+  /** The Reactor classes and fields that the hooks find by name, and would miss if renamed. */
   private static final List<String> KNOWN_NAMES =
       List.of(
           "FluxCallableOnAssembly",
@@ -68,7 +66,7 @@ final class HookNotices {
             + " off operator fusion, so that sources are read further ahead and on other threads."
             + " To be rid of them, use only ReactiveClusterEventPublisher in reactive transactions"
             + " and set memberlist.cluster-events.reactor-hooks=false");
-    // A native image keeps only the names that have a hint.
+    // Skip the name check in a native image, where reflection finds only registered classes.
     warnIfUnknown(
         Mono.class.getPackage().getImplementationVersion(),
         name -> NativeDetector.inNativeImage() || exists(name));

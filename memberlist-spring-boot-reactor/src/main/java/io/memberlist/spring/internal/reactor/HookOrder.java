@@ -10,8 +10,9 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Hooks;
 
 /**
- * Makes a hook the first that Reactor calls. A later one sees only the wrappers that others, such
- * as tracing agents, have put around an operator. Reactor has no API for the order.
+ * Reorders Reactor's hooks so that a given one runs first, for which Reactor has no API. A later
+ * hook would see only the wrappers added by earlier ones, such as tracing agents, and not the
+ * operator.
  */
 final class HookOrder {
 

@@ -8,7 +8,7 @@ import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.aot.hint.TypeReference;
 import org.springframework.util.ClassUtils;
 
-/** Registers what the hooks reach by reflection. Also runs in applications without Reactor. */
+/** Registers the hooks' reflection hints for native images. Also runs if Reactor is absent. */
 final class HookRuntimeHints implements RuntimeHintsRegistrar {
 
   private static final String CONTINUATION = "kotlin.coroutines.Continuation";
@@ -24,7 +24,7 @@ final class HookRuntimeHints implements RuntimeHintsRegistrar {
           "kotlinx.coroutines.reactor.MonoKt",
           "kotlinx.coroutines.reactor.ReactorFlowKt");
 
-  /** The types whose fields are read to follow a reactive transaction. */
+  /** The types whose fields the hooks read by reflection. */
   private static final List<String> OPERATOR_TYPES =
       List.of(
           "kotlinx.coroutines.reactor.FlowAsFlux",
@@ -44,7 +44,7 @@ final class HookRuntimeHints implements RuntimeHintsRegistrar {
   @Override
   public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
     var reflection = hints.reflection();
-    // A coroutine is kept in its transaction through these, and a proxy of its continuation.
+    // The hooks call these types by reflection to keep a coroutine in its transaction.
     for (var type : COROUTINE_TYPES) {
       reflection.registerTypeIfPresent(classLoader, type, MemberCategory.INVOKE_PUBLIC_METHODS);
     }

@@ -11,44 +11,56 @@ import reactor.core.publisher.ParallelFlux;
 import reactor.core.publisher.Sinks;
 
 /**
- * How closely an operator of Reactor has to be followed. Its classes are not public, so they are
- * known by name; an unknown one is followed in full.
+ * Classifies Reactor's operators by how the hooks must wrap them. The operator classes are not
+ * public, so they are matched by name; an unknown one counts as {@link #ENTRY}.
  */
 enum OperatorKind {
-  /** A constant, whose type Reactor relies on. */
+  /** A constant such as {@code Mono.just}. It is not wrapped, because Reactor checks its type. */
   SCALAR,
 
   /**
-   * A sink, a group or a connectable publisher, which somebody else's signals drive. Reactor relies
-   * on its type, or calls no hook when it is made.
+   * A sink, grouped flux or connectable publisher, whose signals come from other code. It is not
+   * wrapped at assembly, because Reactor relies on its type or calls no hook for it.
    */
   HOT,
 
-  /** Kotlin's {@code Flow} as a {@code Flux}, for which no hook is called when it is made. */
+  /** The result of Kotlin's {@code Flow.asFlux()}, which is created without calling a hook. */
   FLOW,
 
-  /** An entry that may start a coroutine, in an application that has Kotlin. */
+  /** An operator that may start a coroutine, if the application uses Kotlin. */
   BUILDER,
 
-  /** The rails of a {@code ParallelFlux}, which only Reactor can wrap. */
+  /** A {@code ParallelFlux}, which can be wrapped only with Reactor's {@code Operators.lift}. */
   PARALLEL,
 
   /**
-   * Reactor merges a chain of these into one operator, but only if nothing stands between them. A
-   * loop such as {@code all = all.then(save(row))} would otherwise overflow the stack.
+   * An operator such as {@code then}, whose chains Reactor merges into one operator unless a
+   * wrapper separates them. Without merging, repeating {@code all = all.then(save(row))} would
+   * overflow the stack.
    */
   FLATTENED,
 
-  /** It only reacts to the signals of its neighbours, and runs no code when it is subscribed. */
+  /**
+   * A pass-through operator such as {@code map}, which only reacts to its neighbours' signals.
+   * Outside a transaction, it usually need not be intercepted.
+   */
   PASSING,
 
-  /** It runs a function when it is subscribed. Reactor calls a series of these in a loop. */
+  /**
+   * A source such as {@code Mono.fromCallable}, which runs a function on subscription. {@link
+   * CallableSteps} runs a chain of these in a loop.
+   */
   CALLABLE,
 
-  /** An entry that cleans up a resource on a signal that no hook has seen. */
+  /**
+   * {@code using} or {@code usingWhen}, whose clean-up runs on a signal that bypasses the hooks.
+   */
   USING,
 
-  /** It may run code when it is subscribed, or be resumed by a thread or by another pipeline. */
+  /**
+   * Any other operator. It may run code on subscription, or be resumed by another thread or
+   * pipeline.
+   */
   ENTRY;
 
   private static final String PACKAGE = "reactor.core.publisher.";
@@ -155,9 +167,9 @@ enum OperatorKind {
   }
 
   /**
-   * Returns the kind of an assembled operator, whatever later hooks and Reactor's debug mode have
-   * put around it. One that was assembled before the starter's hooks, as in a bean's constructor,
-   * lacks its wrapper and counts as {@link #HOT}.
+   * Returns an operator's kind, looking through the wrappers of other hooks and of Reactor's debug
+   * mode. An operator that lacks its wrapper because it was created before the hooks were installed
+   * counts as {@link #HOT}.
    */
   static OperatorKind ofAssembled(Publisher<?> operator) {
     if (HOOK_WRAPPERS.get(operator.getClass())) {
@@ -177,7 +189,7 @@ enum OperatorKind {
     return parent == null ? ENTRY : ofAssembled(parent);
   }
 
-  /** Returns whether a signal can leave such a source before a transaction has been bound. */
+  /** Returns whether a source of this kind may emit without binding a transaction to the thread. */
   boolean isUnwrapped() {
     return this == HOT || this == FLOW || this == FLATTENED;
   }

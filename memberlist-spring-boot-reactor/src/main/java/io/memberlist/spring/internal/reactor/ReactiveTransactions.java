@@ -23,7 +23,7 @@ final class ReactiveTransactions {
 
   private static final TransactionExecutionListener LISTENER = new Listener();
 
-  /** Bounds a search through the subscribers of other libraries, which might form a circle. */
+  /** Limits the search along a chain of subscribers, in case other libraries create a cycle. */
   private static final int MOST_HOOKS = 32;
 
   private ReactiveTransactions() {}
@@ -34,7 +34,8 @@ final class ReactiveTransactions {
   }
 
   static @Nullable FollowedTransaction follow(TransactionContext context) {
-    // The operators of one transaction may run on several threads, and Spring's set has no lock.
+    // A transaction's operators may run on several threads, and Spring's set of synchronizations is
+    // not thread-safe.
     synchronized (context) {
       var followed = registered(context);
       var all = context.getSynchronizations();
@@ -46,10 +47,14 @@ final class ReactiveTransactions {
     }
   }
 
-  /** Registers nothing, since Spring empties the set for a moment when it resumes a transaction. */
+  /**
+   * Returns the transaction if it is already tracked, or null. Unlike {@link #follow}, this
+   * registers nothing, because Spring briefly clears the synchronizations when it resumes a
+   * transaction.
+   */
   static @Nullable FollowedTransaction registered(TransactionContext context) {
     synchronized (context) {
-      // Spring's synchronization manager would copy and sort the set for each row of an import.
+      // Read the set directly: TransactionSynchronizationManager would copy and sort it each time.
       var all = context.getSynchronizations();
       if (all != null && context.isActualTransactionActive()) {
         for (var each : all) {
@@ -62,7 +67,10 @@ final class ReactiveTransactions {
     }
   }
 
-  /** Notes the start of a transaction. Spring calls no listener for a nested one. */
+  /**
+   * Tracks a new transaction, and reports a savepoint if it is nested. Spring calls no listener
+   * when a nested transaction begins.
+   */
   static void begun(TransactionContext context, TransactionExecution transaction) {
     var followed = transaction.isNewTransaction() ? follow(context) : null;
     if (followed != null && transaction.isNested()) {
@@ -70,7 +78,10 @@ final class ReactiveTransactions {
     }
   }
 
-  /** Listens to the managers of beans, which unlike the others can be found in a native image. */
+  /**
+   * Listens to the transaction managers that are beans or belong to a {@code TransactionalOperator}
+   * bean. A native image cannot find others.
+   */
   static void watch(ListableBeanFactory beans) {
     beans
         .getBeansOfType(ReactiveTransactionManager.class, false, false)
@@ -82,9 +93,9 @@ final class ReactiveTransactions {
   }
 
   /**
-   * Listens to a manager that is no bean. Each step of a manager is a {@code flatMap} over the
-   * transaction's resources, whose function has captured the manager. Other hooks, such as that of
-   * Reactor's debug mode, put their subscribers before it.
+   * Finds a transaction manager that need not be a bean, and listens to it. Each step of a manager
+   * is a {@code flatMap} whose lambda captures the manager. The search for that lambda skips
+   * subscribers inserted by other hooks, such as Reactor's debug mode.
    */
   static void watchManagerOf(Subscriber<?> subscriber) {
     Object step = subscriber;
@@ -97,7 +108,10 @@ final class ReactiveTransactions {
     }
   }
 
-  /** A subscriber of the starter ends the search, since it will search itself. */
+  /**
+   * Returns the downstream subscriber. Stops at a {@link ScopedSubscriber}, which does its own
+   * search.
+   */
   private static @Nullable Object next(Object subscriber) {
     if (subscriber instanceof ScopedSubscriber) {
       return null;
@@ -109,7 +123,7 @@ final class ReactiveTransactions {
     return actual != null ? actual : Fields.read(subscriber, Subscriber.class);
   }
 
-  /** Replaces the list of listeners, because transactions on other threads may be reading it. */
+  /** Adds the listener to a manager. Copies the list, because other threads may be reading it. */
   private static void listen(@Nullable ReactiveTransactionManager candidate) {
     if (candidate instanceof ConfigurableTransactionManager manager
         && !manager.getTransactionExecutionListeners().contains(LISTENER)) {
@@ -122,7 +136,9 @@ final class ReactiveTransactions {
   private record Synchronization(FollowedTransaction followed)
       implements TransactionSynchronization, PriorityOrdered {
 
-    /** What a transaction has published precedes what its after-commit listeners publish. */
+    /**
+     * Runs first, so that a transaction's events are sent before those of after-commit listeners.
+     */
     @Override
     public int getOrder() {
       return HIGHEST_PRECEDENCE;
@@ -134,8 +150,9 @@ final class ReactiveTransactions {
     }
 
     /**
-     * Does not wait for {@code afterCompletion}, which Spring skips if another {@code afterCommit}
-     * fails. Those callbacks also run outside the transaction, and would publish first.
+     * Reports the commit now, because Spring skips {@code afterCompletion} if another {@code
+     * afterCommit} callback fails. Those callbacks also run outside the transaction, so their
+     * events would otherwise be sent first.
      */
     @Override
     public Mono<Void> afterCommit() {
@@ -148,7 +165,10 @@ final class ReactiveTransactions {
     }
   }
 
-  /** Spring tells a reactive synchronization nothing about nested or joined transactions. */
+  /**
+   * Detects real commits and nested rollbacks, because Spring tells a reactive synchronization
+   * nothing about nested or participating transactions.
+   */
   private static final class Listener implements TransactionExecutionListener {
 
     @Override

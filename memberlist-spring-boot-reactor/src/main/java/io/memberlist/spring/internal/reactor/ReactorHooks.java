@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * Lets a plain method call find the reactive transaction around it. This is all that the starter
- * knows of the hooks. Needs Reactor and spring-tx.
+ * Lets a plain method call find the enclosing reactive transaction. This is the starter's entry
+ * point to the hooks. Needs Reactor and spring-tx.
  *
  * @deprecated The hooks affect every pipeline in the JVM and depend on Reactor's internals, so they
- *     get no further fixes. Use {@code ReactiveClusterEventPublisher}, which needs none.
+ *     get no further fixes. Use {@code ReactiveClusterEventPublisher}, which needs no hooks.
  */
 @Deprecated(since = "1.0")
 public final class ReactorHooks {
@@ -20,10 +20,11 @@ public final class ReactorHooks {
   private ReactorHooks() {}
 
   /**
-   * Adds the hooks and announces them in the log. They stay until each call has had its {@link
+   * Installs the hooks and logs a notice. They stay until each call is matched by {@link
    * #uninstall}.
    *
-   * @param newObserver is asked once for each transaction; the latest serves the whole JVM
+   * @param newObserver creates each transaction's observer; the latest supplier serves the whole
+   *     JVM
    */
   public static void install(Supplier<TransactionObserver> newObserver) {
     observers = newObserver;
@@ -36,12 +37,15 @@ public final class ReactorHooks {
     ReactorScope.uninstall();
   }
 
-  /** Advises the suspending transactional functions of beans. Call it once for an application. */
+  /**
+   * Keeps the beans' suspending {@code @Transactional} functions in their transactions. Call it
+   * once per application.
+   */
   public static void followCoroutines(ConfigurableListableBeanFactory beans) {
     Coroutines.follow(beans);
   }
 
-  /** Listens to the reactive managers among the beans that exist. */
+  /** Listens to the reactive transaction managers among the existing beans. */
   public static void watchManagers(ConfigurableListableBeanFactory beans) {
     ReactiveTransactions.watch(beans);
   }

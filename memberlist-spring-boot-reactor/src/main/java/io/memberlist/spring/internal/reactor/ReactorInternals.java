@@ -19,7 +19,9 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 
-/** Gets between an operator and a source that is not wrapped, for which Reactor has no API. */
+/**
+ * Inserts wrappers between operators and their sources by reflection, as Reactor has no API for it.
+ */
 final class ReactorInternals {
 
   private static final @Nullable Method SUBSCRIBE_OR_RETURN =
@@ -58,8 +60,9 @@ final class ReactorInternals {
   }
 
   /**
-   * Subscribes to an operator as Reactor does, but to its source with the method that calls the
-   * hook for last operators. Returns false, and does nothing, if the operator does not allow that.
+   * Subscribes to an operator so that its source passes through the {@code onLastOperator} hook,
+   * which Reactor would skip. Returns false, and does nothing, if the operator does not support
+   * that.
    */
   @SuppressWarnings("unchecked")
   static boolean subscribeThroughHook(Publisher<Object> operator, CoreSubscriber<Object> actual) {
@@ -84,8 +87,9 @@ final class ReactorInternals {
   }
 
   /**
-   * Wraps the {@code Flow} that is an operator's source. Operators such as {@code subscribeOn} and
-   * {@code retry} subscribe to it past all hooks, and are too many to be built again.
+   * Wraps an operator's source in place if it is a Kotlin {@code Flow}. Operators such as {@code
+   * subscribeOn} and {@code retry} bypass the hooks when they subscribe, and there are too many to
+   * recreate each.
    */
   static Publisher<Object> withWrappedFlow(Publisher<Object> operator) {
     var flow = CoroutineBuilders.PRESENT ? parent(operator) : null;
@@ -96,13 +100,16 @@ final class ReactorInternals {
           source.set(operator, Entries.wrapIfFlow(flow));
         }
       } catch (IllegalAccessException e) {
-        // The operator then warns if it is subscribed in a transaction.
+        // The Flow stays unwrapped. Subscribing in a transaction then logs a warning.
       }
     }
     return operator;
   }
 
-  /** {@code Mono.zip} calls no hook for its sources, and runs a function on their signals. */
+  /**
+   * Recreates a {@code Mono.zip} with wrapped sources, because it calls no hook for them and runs
+   * its combinator on their signals.
+   */
   @SuppressWarnings("unchecked")
   static Publisher<Object> withWrappedSources(Publisher<Object> operator) {
     if (!operator.getClass().getName().endsWith(".MonoZip")) {

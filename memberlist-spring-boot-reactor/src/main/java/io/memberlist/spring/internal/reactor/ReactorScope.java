@@ -9,12 +9,13 @@ import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Operators;
 
 /**
- * Binds a reactive transaction to the thread while one of its operators runs. The transaction lives
- * in the subscriber's context, which a plain method call inside a lambda has no other way to reach.
+ * Binds a reactive transaction to the thread while one of its operators runs. The transaction is
+ * stored in the subscriber's context, which a plain method call inside a lambda cannot otherwise
+ * reach.
  *
- * <p>Outside a transaction, the usual operators run as they would without the hooks. Only those at
- * which a signal can enter a pipeline are followed, because a pool or a shared {@code Mono} may
- * resume them on the stack of somebody else's transaction.
+ * <p>Outside a transaction, pass-through operators such as {@code map} run as they would without
+ * the hooks. Operators where a signal can enter a pipeline are still intercepted, because a pool or
+ * a shared {@code Mono} may resume them on a thread that is bound to another transaction.
  */
 final class ReactorScope {
 
@@ -28,14 +29,14 @@ final class ReactorScope {
           (source, actual) ->
               ScopedSubscriber.isNeededBy(actual) ? new ScopedSubscriber(actual) : actual;
 
-  /** Reactor names a lifted operator after its lifter. */
+  /** The value of {@code Scannable.Attr.LIFTER} on operators that {@link #LIFTER} wraps. */
   private static final String LIFTER_NAME = LIFTER.toString();
 
   @SuppressWarnings({"unchecked", "rawtypes"})
   private static final Function<? super Publisher<Object>, ? extends Publisher<Object>>
       IN_TRANSACTION = Operators.<Object, Object>liftPublisher((BiFunction) LIFTER);
 
-  /** Reactor's hooks belong to the JVM, which several applications may share. */
+  /** Counts installations, because all applications in a JVM share Reactor's hooks. */
   private static int users;
 
   private ReactorScope() {}
@@ -55,7 +56,7 @@ final class ReactorScope {
     }
   }
 
-  /** Returns whether an operator is the starter's own lift of a usual one. */
+  /** Returns whether an operator is the wrapper that {@link #IN_TRANSACTION} creates. */
   static boolean hasLifted(Publisher<?> operator) {
     return LIFTER_NAME.equals(Scannable.from(operator).scanUnsafe(Scannable.Attr.LIFTER));
   }
@@ -69,7 +70,8 @@ final class ReactorScope {
           followsUnwrapped(source)
               ? Entries.wrap(source, kind)
               : ReactorInternals.withWrappedSources(source);
-      // With automatic context propagation, Reactor restores all thread-locals around each lift.
+      // Avoid Operators.lift under automatic context propagation, where Reactor restores all
+      // thread-locals around each lifted operator.
       case PASSING ->
           followsUnwrapped(source) || Hooks.isAutomaticContextPropagationEnabled()
               ? Entries.wrap(source, kind)
@@ -89,7 +91,7 @@ final class ReactorScope {
     return parent == OperatorKind.SCALAR || parent.isUnwrapped();
   }
 
-  /** Catches up with the sources that were not wrapped when they were assembled. */
+  /** Wraps, on subscription, the sources that were not wrapped at assembly. */
   private static Publisher<Object> subscribed(Publisher<Object> source) {
     CallableSteps.beforeSubscribing(source);
     var kind = OperatorKind.ofAssembled(source);

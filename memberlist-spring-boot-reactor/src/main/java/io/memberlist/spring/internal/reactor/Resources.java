@@ -10,8 +10,9 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Keeps the clean-up of {@code using} and {@code usingWhen} in its transaction. They call no hook
- * for the publisher that uses the resource, so they are built again around a wrapped one.
+ * Keeps the clean-up of {@code using} and {@code usingWhen} in its transaction. These operators
+ * call no hook for the publisher that uses the resource, so they are recreated with that publisher
+ * wrapped.
  */
 @SuppressWarnings({"unchecked", "rawtypes"})
 final class Resources {
@@ -29,11 +30,14 @@ final class Resources {
 
   private Resources() {}
 
-  /** Returns the operator built again, which has passed the hooks, or null to keep it. */
+  /**
+   * Returns the recreated operator, with the hooks already applied, or null to keep the original.
+   */
   static @Nullable Publisher<Object> rebuild(Publisher<Object> operator) {
     var closure = function(operator, "resourceClosure");
     var use = closure != null ? closure : function(operator, "sourceFactory");
-    // Spring commits in such a clean-up, where no application publishes.
+    // Skip Spring's transaction operators: their clean-up ends the transaction, and applications do
+    // not publish there.
     if (use == null
         || use instanceof Wrapping
         || use.getClass().getName().startsWith("org.springframework.transaction.")) {
@@ -43,7 +47,7 @@ final class Resources {
     return closure != null ? usingWhen(operator, wrapping) : using(operator, wrapping);
   }
 
-  /** Reads by name, because these operators have several functions that must not be confused. */
+  /** Reads a function field by name, because these operators can have several of the same type. */
   private static @Nullable Function function(Publisher<Object> operator, String name) {
     return Fields.named(operator, name) instanceof Function function ? function : null;
   }

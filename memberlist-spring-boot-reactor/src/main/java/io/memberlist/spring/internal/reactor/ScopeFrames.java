@@ -2,7 +2,7 @@ package io.memberlist.spring.internal.reactor;
 
 import java.lang.StackWalker.StackFrame;
 
-/** Reads from the calling thread's stack what neither Spring nor Reactor tells a hook. */
+/** Inspects the call stack for information that Spring and Reactor do not give to hooks. */
 final class ScopeFrames {
 
   private static final String SUBSCRIBER = ScopeFrames.class.getPackageName() + ".ScopedSubscriber";
@@ -11,15 +11,16 @@ final class ScopeFrames {
   private ScopeFrames() {}
 
   /**
-   * Returns whether the code that bound a reactive transaction has since emitted into a sink. The
-   * caller is then a subscriber of that sink, and has no transaction, or it would have bound it.
+   * Returns whether a sink is emitting between the caller and the frame that bound the current
+   * transaction. The caller is then a subscriber of that sink and has no transaction, since it
+   * would otherwise have bound its own.
    */
   static boolean isWithinSink() {
     return StackWalker.getInstance()
         .walk(frames -> frames.takeWhile(frame -> !binds(frame)).anyMatch(ScopeFrames::emits));
   }
 
-  /** Returns whether a blocking transaction surrounds the caller's operator or coroutine. */
+  /** Returns whether the caller's reactive transaction is nested inside a blocking one. */
   static boolean isReactiveWithinBlocking() {
     if (ScopedSubscriber.CURRENT.get() == null) {
       return false;

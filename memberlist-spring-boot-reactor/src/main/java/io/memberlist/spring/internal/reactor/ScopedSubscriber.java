@@ -14,12 +14,16 @@ import reactor.core.publisher.Operators;
 import reactor.util.context.Context;
 
 /**
- * Binds its subscriber's transaction, or the lack of one, to the thread while it passes a signal
- * on. It claims to be fuseable and declines every fusion, since polled values would bypass it.
+ * Binds the downstream subscriber's transaction to the thread while forwarding each signal, or
+ * clears the binding if there is none. It implements {@code QueueSubscription} but refuses fusion,
+ * because polled values would bypass it.
  */
 class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscription<Object> {
 
-  /** The innermost subscriber on the thread's stack, or null if that has no transaction. */
+  /**
+   * The innermost {@code ScopedSubscriber} on this thread's stack, or null if it has no
+   * transaction.
+   */
   static final ThreadLocal<@Nullable ScopedSubscriber> CURRENT = new ThreadLocal<>();
 
   final CoreSubscriber<Object> actual;
@@ -38,7 +42,7 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
     return subscriber.currentContext().hasKey(TransactionContext.class);
   }
 
-  /** Returns the transaction to which the code around this subscriber belongs. */
+  /** Returns this subscriber's transaction, tracking it if necessary, or null if there is none. */
   @Nullable FollowedTransaction followed() {
     var followed = endedIn;
     return followed != null || transaction == null
@@ -47,8 +51,8 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
   }
 
   /**
-   * Code may publish after the last signal has ended its transaction: a {@code doFinally}, or
-   * cancelled code that runs on after a time-out.
+   * Caches the transaction before a final signal ends it. Code may still publish afterwards, in
+   * {@code doFinally} or when it keeps running after a time-out.
    */
   private @Nullable FollowedTransaction rememberTransaction() {
     var followed = endedIn;
@@ -64,16 +68,16 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
       try {
         return ReactiveTransactions.registered(transaction);
       } catch (ConcurrentModificationException e) {
-        // Spring's synchronizations have no lock, and a signal must not fail for that.
+        // Retry: Spring changes its synchronizations without a lock, and the signal must not fail.
       }
     }
     return null;
   }
 
   /**
-   * Spring also drops the synchronizations just before it tells them the outcome, but the
-   * transaction is then still active. If the pipeline has handled an error, a driver's thread may
-   * reach that point before the error's thread returns.
+   * Returns whether Spring has cleared the synchronizations of a still active transaction, as it
+   * does just before reporting the outcome. If the pipeline has handled an error, a database
+   * driver's thread may get that far before {@link #onError} returns.
    */
   private boolean isAboutToReportOutcome() {
     return transaction != null
@@ -81,12 +85,15 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
         && transaction.isActualTransactionActive();
   }
 
-  /** Returns the value of {@link #CURRENT} for the code around this subscriber. */
+  /** Returns the value to store in {@link #CURRENT}: this, or null without a transaction. */
   @Nullable ScopedSubscriber scope() {
     return transaction == null ? null : this;
   }
 
-  /** Takes no lambda, whose frames would triple the stack that a pipeline needs. */
+  /**
+   * Binds the transaction to the thread, and returns the previous binding for {@link #restore}.
+   * Taking a lambda instead would triple a pipeline's stack depth.
+   */
   private @Nullable ScopedSubscriber bind() {
     var outer = CURRENT.get();
     if (outer != scope()) {
@@ -101,7 +108,10 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
     }
   }
 
-  /** Subscribes to an operator; {@code alsoBefore} follows its source's signals to it as well. */
+  /**
+   * Subscribes to an operator with the transaction bound. With {@code alsoBefore}, also tries to
+   * bind it for signals from the operator's source.
+   */
   void subscribeTo(CorePublisher<Object> operator, boolean alsoBefore) {
     var outer = bind();
     try {
@@ -150,8 +160,9 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
     try {
       var followed = rememberTransaction();
       actual.onError(failure);
-      // Spring drops the synchronizations of a commit that fails with a checked exception.
-      // Ask about the commit first: before it, a suspended transaction lacks them too.
+      // If a commit fails with a checked exception, Spring drops the synchronizations without
+      // calling them, so report the outcome here. Check isCommitting() first, because a suspended
+      // transaction has no synchronizations either.
       if (followed != null
           && followed.isCommitting()
           && followed != registered()

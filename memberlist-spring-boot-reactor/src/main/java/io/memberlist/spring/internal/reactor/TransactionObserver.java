@@ -1,20 +1,20 @@
 package io.memberlist.spring.internal.reactor;
 
-/** Is told what becomes of one reactive transaction, on any thread. */
+/** Receives the lifecycle callbacks of one reactive transaction, on any thread. */
 public interface TransactionObserver {
 
-  /** A nested transaction has begun. */
+  /** Called when a nested transaction has begun. */
   void savepoint(Object savepoint);
 
-  /** A nested transaction is being rolled back. */
+  /** Called before a nested transaction is rolled back. */
   void rollBackTo(Object savepoint);
 
-  /** The commit is about to be tried. */
+  /** Called before the commit is attempted. */
   void beforeCommit();
 
   /**
-   * The transaction has ended, with a status of Spring's {@code TransactionSynchronization}. Only
-   * the first call counts.
+   * Called when the transaction has ended, with a {@code TransactionSynchronization} status.
+   * Implementations must ignore repeated calls.
    */
   void complete(int status);
 }

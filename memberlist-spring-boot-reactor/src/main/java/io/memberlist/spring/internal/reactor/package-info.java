@@ -1,7 +1,7 @@
 /**
- * The hooks in Reactor with which {@code ClusterEventPublisher} finds a reactive transaction. They
- * are frozen and deprecated: they remain for applications that were written before {@code
- * ReactiveClusterEventPublisher}, and nothing further is mended in them.
+ * Reactor hooks that let {@code ClusterEventPublisher} find the current reactive transaction. They
+ * are deprecated and get no further fixes. They remain for applications that predate {@code
+ * ReactiveClusterEventPublisher}.
  */
 @NullMarked
 package io.memberlist.spring.internal.reactor;
