@@ -181,7 +181,7 @@ final class BadLinks implements Experiment {
     cluster.run(Clusters.CALM);
     boolean single = point.param1().startsWith("d:");
     int number = single ? 2 : point.n() / 100;
-    var disturbed = Chosen.of(cluster.nodes(), number, Clusters.choices(sample.seed()));
+    var disturbed = RandomSelection.of(cluster.nodes(), number, Clusters.choices(sample.seed()));
     var accusations = Accusations.of(cluster, single ? List.of() : disturbed);
     var views = MemberCounts.of(cluster, single ? List.of() : disturbed);
     switch (point.param1()) {

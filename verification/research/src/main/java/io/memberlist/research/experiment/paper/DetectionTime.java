@@ -119,7 +119,7 @@ final class DetectionTime implements Experiment {
   private static Sample crash(Point point, SimCluster cluster, long seed) {
     var random = Clusters.choices(seed);
     cluster.run(Clusters.duration(random.nextDouble()));
-    var victims = Chosen.of(cluster.nodes(), crashes(point), random);
+    var victims = RandomSelection.of(cluster.nodes(), crashes(point), random);
     var detection = Detection.of(cluster, victims);
     long start = cluster.clock().now();
     victims.forEach(SimNode::kill);

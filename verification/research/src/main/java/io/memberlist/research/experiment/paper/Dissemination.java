@@ -143,7 +143,7 @@ final class Dissemination implements Experiment {
   private static Rumour spread(
       Point point, SimCluster cluster, List<Repeater> apps, SimRandom random) {
     var limit = Duration.ofSeconds(point.param1().equals(PUSH_PULL) ? 1800 : 10);
-    var chosen = Chosen.of(cluster.nodes(), cluster.size(), random);
+    var chosen = RandomSelection.of(cluster.nodes(), cluster.size(), random);
     var origin = chosen.get(0);
     if (point.param1().equals(USER)) {
       var rumour = Rumour.user(cluster, MESSAGE_BYTES);

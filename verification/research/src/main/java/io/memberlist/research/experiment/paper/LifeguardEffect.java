@@ -152,7 +152,7 @@ final class LifeguardEffect implements Experiment {
             .warm();
     cluster.run(Clusters.CALM);
     var random = Clusters.choices(seed);
-    var blocked = Chosen.of(cluster.nodes(), Integer.parseInt(point.param2()), random);
+    var blocked = RandomSelection.of(cluster.nodes(), Integer.parseInt(point.param2()), random);
     var accusations = Accusations.of(cluster, blocked);
     var traffic = TrafficWatch.of(cluster);
     var sample = new Sample(seed);

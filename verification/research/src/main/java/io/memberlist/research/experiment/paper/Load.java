@@ -146,7 +146,7 @@ final class Load implements Experiment {
   private static void crash(SimCluster cluster, SimRandom random, Sample sample, int... windows) {
     int longest = windows[windows.length - 1];
     cluster.run(Duration.ofSeconds(30));
-    var victims = Chosen.of(cluster.nodes(), CRASHES, random);
+    var victims = RandomSelection.of(cluster.nodes(), CRASHES, random);
     var traffic = TrafficWatch.perSecond(cluster, longest);
     cluster.run(Duration.ofSeconds(10));
     victims.forEach(SimNode::kill);

@@ -98,7 +98,7 @@ final class Partitions implements Experiment {
                         : c)
             .warm();
     cluster.run(Clusters.CALM);
-    var shuffled = Chosen.of(cluster.nodes(), point.n(), Clusters.choices(seed));
+    var shuffled = RandomSelection.of(cluster.nodes(), point.n(), Clusters.choices(seed));
     var one = shuffled.subList(0, smallerSide(point));
     var other = shuffled.subList(one.size(), point.n());
     var accusations = Accusations.of(cluster, List.of());

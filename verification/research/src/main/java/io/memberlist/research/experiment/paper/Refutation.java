@@ -103,7 +103,7 @@ final class Refutation implements Experiment {
     var cluster =
         Clusters.of(point, variant, seed).config(c -> c.pushPullInterval(Duration.ZERO)).warm();
     cluster.run(Clusters.CALM);
-    var chosen = Chosen.of(cluster.nodes(), point.n(), Clusters.choices(seed));
+    var chosen = RandomSelection.of(cluster.nodes(), point.n(), Clusters.choices(seed));
     var accused = chosen.get(0);
     var accusers = chosen.subList(1, Math.min(point.n(), 1 + Integer.parseInt(point.param2())));
     int before = accused.incarnation();

@@ -106,8 +106,8 @@ final class RollingRestart implements Experiment {
             .config(c -> moves ? c.deadNodeReclaimTime(RECLAIM) : c)
             .joined();
     cluster.run(Clusters.CALM);
-    var roll =
-        new Roll(
+    var restarts =
+        new RollingRestartRun(
             cluster,
             Clusters.choices(seed),
             point.param1().startsWith(GRACEFUL),
@@ -115,22 +115,22 @@ final class RollingRestart implements Experiment {
             Clusters.duration(pause(point)),
             Duration.ofSeconds(Integer.parseInt(point.param3().split(" s; ", -1)[0])),
             atATime(point));
-    roll.run();
+    restarts.run();
     return new Sample(seed)
-        .put(T_GONE, roll.gone().median())
-        .put(T_BACK, roll.back().median())
-        .put(T_BACK_MOST, roll.back().max())
-        .put(NOT_BACK, point.n() - roll.back().size())
-        .put(LEAVES_MOST, roll.leaves().max())
-        .put(ONCE_EACH, roll.onceEach())
-        .put(JOINS_MOST, roll.joins().max())
-        .put(UNEVEN, roll.uneven())
-        .put(FP, roll.falseDeaths())
-        .put(CONFLICTS, roll.conflicts())
-        .put(MOST_MISSING, roll.mostMissing())
-        .put(LOST, roll.lost())
-        .put(T_FINAL, roll.complete())
-        .put(COMPLETE, Double.isNaN(roll.complete()) ? 0 : 1)
+        .put(T_GONE, restarts.gone().median())
+        .put(T_BACK, restarts.back().median())
+        .put(T_BACK_MOST, restarts.back().max())
+        .put(NOT_BACK, point.n() - restarts.back().size())
+        .put(LEAVES_MOST, restarts.leaves().max())
+        .put(ONCE_EACH, restarts.onceEach())
+        .put(JOINS_MOST, restarts.joins().max())
+        .put(UNEVEN, restarts.uneven())
+        .put(FP, restarts.falseDeaths())
+        .put(CONFLICTS, restarts.conflicts())
+        .put(MOST_MISSING, restarts.mostMissing())
+        .put(LOST, restarts.lost())
+        .put(T_FINAL, restarts.complete())
+        .put(COMPLETE, Double.isNaN(restarts.complete()) ? 0 : 1)
         .hash(cluster.hash());
   }
 

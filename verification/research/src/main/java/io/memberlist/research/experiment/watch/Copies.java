@@ -30,7 +30,7 @@ public final class Copies implements NetworkObserver {
   private record Occasion(int number, long since) {}
 
   private final SimCluster cluster;
-  private final Letters letters = new Letters();
+  private final PacketReader reader = new PacketReader();
   private final Map<Rumour, Integer> sent = new HashMap<>();
   private final Map<Told, Occasion> occasions = new HashMap<>();
   private final List<Message> packet = new ArrayList<>();
@@ -93,10 +93,10 @@ public final class Copies implements NetworkObserver {
 
   private boolean opened(byte[] buffer, int length) {
     packet.clear();
-    if (!Letters.mayHaveNews(buffer)) {
+    if (!PacketReader.mayContainGossip(buffer)) {
       return false;
     }
-    letters.open(buffer, length, packet::add);
+    reader.read(buffer, length, packet::add);
     return true;
   }
 

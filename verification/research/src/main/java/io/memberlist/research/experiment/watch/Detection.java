@@ -31,7 +31,7 @@ public final class Detection implements NodeObserver, NetworkObserver {
     private int confirmations;
   }
 
-  private final Letters letters = new Letters();
+  private final PacketReader reader = new PacketReader();
   private final Map<String, Failed> byName = new HashMap<>();
   private final Map<NodeAddress, Failed> byAddress = new HashMap<>();
   private final List<SimNode> victims;
@@ -133,7 +133,7 @@ public final class Detection implements NodeObserver, NetworkObserver {
   public void packetSent(long now, int from, NodeAddress to, byte[] buffer, int length) {
     var failed = byAddress.get(to);
     if (failed != null && failed.probed < 0) {
-      letters.open(
+      reader.read(
           buffer,
           length,
           message -> {

@@ -12,7 +12,7 @@ public final class ProbeGaps implements NetworkObserver {
 
   private record Pair(int from, NodeAddress to) {}
 
-  private final Letters letters = new Letters();
+  private final PacketReader reader = new PacketReader();
   private final Map<Pair, Long> last = new HashMap<>();
   private long worst;
 
@@ -30,7 +30,7 @@ public final class ProbeGaps implements NetworkObserver {
 
   @Override
   public void packetSent(long now, int from, NodeAddress to, byte[] buffer, int length) {
-    letters.open(
+    reader.read(
         buffer,
         length,
         message -> {

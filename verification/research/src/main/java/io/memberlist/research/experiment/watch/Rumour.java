@@ -19,7 +19,7 @@ public final class Rumour implements NetworkObserver {
 
   private static final Duration STEP = Duration.ofMillis(10);
 
-  private final Letters letters = new Letters();
+  private final PacketReader reader = new PacketReader();
   private final SimCluster cluster;
   private final Predicate<Message> isIt;
   private final long start;
@@ -114,15 +114,15 @@ public final class Rumour implements NetworkObserver {
 
   @Override
   public void packetSent(long now, int from, NodeAddress to, byte[] buffer, int length) {
-    if (Letters.mayHaveNews(buffer)) {
-      letters.open(buffer, length, message -> sent[from] += isIt.test(message) ? 1 : 0);
+    if (PacketReader.mayContainGossip(buffer)) {
+      reader.read(buffer, length, message -> sent[from] += isIt.test(message) ? 1 : 0);
     }
   }
 
   @Override
   public void packetDelivered(long now, int from, int to, byte[] packet) {
-    if (Letters.mayHaveNews(packet)) {
-      letters.open(packet, packet.length, message -> received += isIt.test(message) ? 1 : 0);
+    if (PacketReader.mayContainGossip(packet)) {
+      reader.read(packet, packet.length, message -> received += isIt.test(message) ? 1 : 0);
     }
   }
 }

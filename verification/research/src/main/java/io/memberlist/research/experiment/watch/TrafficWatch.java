@@ -130,7 +130,7 @@ public final class TrafficWatch implements NetworkObserver {
     sentPackets[from]++;
     sentBytes[from] += length;
     largest = Math.max(largest, length);
-    Letters.types(buffer, type -> types[type % TYPES]++);
+    PacketReader.types(buffer, type -> types[type % TYPES]++);
     add(sentPerSecond, now, from, length);
   }
 

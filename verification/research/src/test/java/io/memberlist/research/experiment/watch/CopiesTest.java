@@ -21,7 +21,7 @@ class CopiesTest {
 
   /** Keeps the first packet that announces a member. */
   private static final class Announcement implements NetworkObserver {
-    private final Letters letters = new Letters();
+    private final PacketReader reader = new PacketReader();
     private final String name;
     private byte @Nullable [] packet;
 
@@ -31,9 +31,9 @@ class CopiesTest {
 
     @Override
     public void packetSent(long now, int from, NodeAddress to, byte[] buffer, int length) {
-      if (packet == null && Letters.mayHaveNews(buffer)) {
+      if (packet == null && PacketReader.mayContainGossip(buffer)) {
         var messages = new ArrayList<Message>();
-        letters.open(buffer, length, messages::add);
+        reader.read(buffer, length, messages::add);
         if (messages.stream()
             .anyMatch(m -> m instanceof Alive alive && alive.node().equals(name))) {
           packet = Arrays.copyOf(buffer, length);

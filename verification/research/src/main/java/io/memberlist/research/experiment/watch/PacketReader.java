@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /** Opens packets of nodes without label, encryption and compression. */
-final class Letters {
+final class PacketReader {
 
   private static final int ACK = 2;
   private static final int COMPOUND = 7;
@@ -19,7 +19,7 @@ final class Letters {
 
   private final PacketDecoder decoder;
 
-  Letters() {
+  PacketReader() {
     var settings = CodecSettings.of(Config.lan().name("reader").build());
     decoder = new PacketDecoder(() -> settings);
   }
@@ -29,7 +29,7 @@ final class Letters {
   }
 
   /** False for a ping, ack or the like that has nothing with it. */
-  static boolean mayHaveNews(byte[] buffer) {
+  static boolean mayContainGossip(byte[] buffer) {
     int type = buffer[start(buffer)];
     return type > ACK && type != NACK;
   }
@@ -51,7 +51,7 @@ final class Letters {
   }
 
   /** Hands over what is in a packet, in order. */
-  void open(byte[] buffer, int length, Consumer<Message> reader) {
+  void read(byte[] buffer, int length, Consumer<Message> consumer) {
     decoder.decode(
         buffer,
         0,
@@ -59,7 +59,7 @@ final class Letters {
         new PacketDecoder.Sink() {
           @Override
           public void message(Message message) {
-            reader.accept(message);
+            consumer.accept(message);
           }
 
           @Override

@@ -6,9 +6,9 @@ import java.util.Collections;
 import java.util.List;
 
 /** Chooses by chance. */
-final class Chosen {
+final class RandomSelection {
 
-  private Chosen() {}
+  private RandomSelection() {}
 
   /** So many different ones, in random order. */
   static <T> List<T> of(List<T> all, int number, SimRandom random) {

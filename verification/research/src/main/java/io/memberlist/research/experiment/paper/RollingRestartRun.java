@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * all that are not being restarted, after a minute in any case. The restart is over when it is
  * Alive everywhere.
  */
-final class Roll implements NodeObserver {
+final class RollingRestartRun implements NodeObserver {
 
   private static final Duration STEP = Duration.ofMillis(10);
   private static final int LOOKS_A_SECOND = 100;
@@ -66,7 +66,7 @@ final class Roll implements NodeObserver {
   private long lastStart;
   private double complete = Double.NaN;
 
-  Roll(
+  RollingRestartRun(
       SimCluster cluster,
       SimRandom random,
       boolean graceful,
@@ -81,7 +81,7 @@ final class Roll implements NodeObserver {
     this.pause = pause;
     this.wait = wait;
     this.atATime = atATime;
-    left = new ArrayDeque<>(Chosen.of(cluster.nodes(), cluster.size(), random));
+    left = new ArrayDeque<>(RandomSelection.of(cluster.nodes(), cluster.size(), random));
   }
 
   /** Does it all. */
@@ -245,7 +245,7 @@ final class Roll implements NodeObserver {
       lastStart = start;
       node.start();
       int seeds = Math.min(SEEDS, others().size());
-      join = node.join(Chosen.of(others(), seeds, random).toArray(SimNode[]::new));
+      join = node.join(RandomSelection.of(others(), seeds, random).toArray(SimNode[]::new));
     }
 
     /** Is called every 10 ms while it goes on. */
@@ -303,7 +303,7 @@ final class Roll implements NodeObserver {
     private void end() {
       active.remove(node);
       unfinished.put(node, this);
-      cluster.clock().after(wait, Roll.this::next);
+      cluster.clock().after(wait, RollingRestartRun.this::next);
       cluster.clock().after(SETTLED, this::settle);
     }
 
