@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** E5: packet loss, asymmetric and one-way failures. */
+/** Experiment E5: measures the effects of packet loss and of one-way or broken links. */
 final class BadLinks implements Experiment {
 
   private static final Measure P_SUSP = Measure.count("p_susp");
@@ -55,7 +55,10 @@ final class BadLinks implements Experiment {
   private static final String OFF = "off";
   private static final Duration HALF_CYCLE = Duration.ofSeconds(20);
 
-  /** With the loss of three packets in a row, 97 % of the streams fail. */
+  /**
+   * A link that loses 80 % of packets. Its stream loss is chosen so that 97 % of connections fail,
+   * including those that fail after three lost packets in a row.
+   */
   private static final LinkConditions LOSSY =
       LinkConditions.DEFAULT.withLoss(0.8).withStreamLoss(1 - 0.03 / (1 - 0.8 * 0.8 * 0.8));
 
@@ -156,7 +159,7 @@ final class BadLinks implements Experiment {
     return cluster;
   }
 
-  /** 17 members join one after the other. */
+  /** Repeats the SWIM paper's experiment in which 17 members join one after another. */
   private static SimCluster swim(Point point, Variant variant, Sample sample) {
     var cluster =
         Clusters.of(point, variant, sample.seed())
@@ -266,7 +269,8 @@ final class BadLinks implements Experiment {
             verdicts.exactly(
                 "smallest view after 175 s" + where, results.of(point, PRESENT).min(), 17);
         case ONE_WAY -> {
-          // who is deaf cannot hear refutations: its own accusations run out
+          // A node that receives nothing misses refutations, so its own suspicions expire.
+          // The check therefore counts only false deaths at healthy nodes (FP−).
           verdicts.exactly("FP−" + where, results.of(point, FP_OUTSIDE).sum(), 0);
           verdicts.info(
               "FP at the disturbed members" + where,
@@ -329,14 +333,16 @@ final class BadLinks implements Experiment {
     }
   }
 
-  /** Of each refutation, how many miss all copies, R(n) for each member. */
+  /**
+   * Returns the expected number of times in a run that a member misses every copy of a refutation.
+   */
   private static double missed(Point point, Results results) {
     double suspicions = results.of(point, P_SUSP).mean() * point.n() * length(point).toSeconds();
     double copies = 4 * Math.ceil(Math.log10(point.n() + 1));
     return suspicions * point.n() * Math.exp(-(1 - point.loss()) * copies);
   }
 
-  /** Neither the direct nor one of three indirect probes comes through. */
+  /** Returns the probability that a direct probe and all three indirect probes fail. */
   private static double failedProbe(double loss) {
     double passes = 1 - loss;
     return (1 - Math.pow(passes, 2)) * Math.pow(1 - Math.pow(passes, 4), 3);

@@ -5,7 +5,7 @@ import io.memberlist.simulator.node.SimNode;
 import java.time.Duration;
 import java.util.List;
 
-/** Blocks some members together, frees them, blocks them again, until a time has passed. */
+/** Repeatedly blocks and unblocks the network I/O of several nodes together, for a given time. */
 final class Blocking {
 
   private final SimCluster cluster;

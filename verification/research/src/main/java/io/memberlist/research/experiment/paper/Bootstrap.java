@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** E6: bootstrap. */
+/** Experiment E6: measures how long a newly started cluster takes to converge. */
 final class Bootstrap implements Experiment {
 
   private static final Measure T_FIRST_99 = Measure.seconds("t_first99");
@@ -42,11 +42,12 @@ final class Bootstrap implements Experiment {
   private static final Duration LIMIT_PER_MEMBER = Duration.ofMillis(120);
   private static final int EXCHANGE_LIMIT = 127;
 
-  /** As Rapid was measured. */
+  /** All nodes join through a single seed node, as in the Rapid paper. */
   private static final String ONE_SEED = "1";
 
   /**
-   * Each joiner contacts one of the seeds, which knows a part of them; not as Rapid was measured.
+   * Marks a setup in which each node joins through only one of several seeds, so each seed knows
+   * only some nodes. The Rapid paper's setup differs.
    */
   private static final String ONE_EACH = ", one each";
 

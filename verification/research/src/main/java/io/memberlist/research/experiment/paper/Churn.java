@@ -5,7 +5,7 @@ import io.memberlist.simulator.node.SimNode;
 import io.memberlist.simulator.time.SimRandom;
 import java.time.Duration;
 
-/** 1 % of the members fail in every minute, evenly spread; each returns after 20 s. */
+/** Kills 1 % of the members per minute at regular intervals, and restarts each after 20 s. */
 final class Churn {
 
   private static final Duration ABSENCE = Duration.ofSeconds(20);
@@ -20,7 +20,7 @@ final class Churn {
     interval = Duration.ofMinutes(1).multipliedBy(100).dividedBy(cluster.size());
   }
 
-  /** Goes on for ever. */
+  /** Schedules the next failure. Failures continue until the simulation ends. */
   void begin() {
     cluster.clock().after(interval, this::next);
   }

@@ -1,13 +1,13 @@
 package io.memberlist.research.experiment.paper;
 
-/** Published formulas for the spreading of a rumour. */
+/** Published formulas for how fast a gossip message spreads. */
 final class Curves {
 
   private Curves() {}
 
   /**
-   * HashiCorp's convergence simulator: seconds until a share of the members has a rumour, in whole
-   * rounds.
+   * Returns the seconds until the given share of members has a rumour, according to HashiCorp's
+   * convergence simulator. The result is rounded up to whole gossip rounds.
    */
   static double hashiCorp(
       int n, int gossipNodes, double loss, double failed, double interval, double share) {
@@ -16,7 +16,10 @@ final class Curves {
     return Math.ceil(rounds) * interval;
   }
 
-  /** SWIM, where rumours only ride on pings and acks: protocol periods until a share has it. */
+  /**
+   * Returns the protocol periods until the given share of members has a rumour, according to SWIM,
+   * which only piggybacks rumours on pings and acks.
+   */
   static double swim(int n, double share) {
     return Math.log((n - 1) / (1 / share - 1)) / (2 - 1.0 / n);
   }

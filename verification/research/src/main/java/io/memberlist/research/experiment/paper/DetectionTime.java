@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/** E1: failure detection time against n. */
+/** Experiment E1: measures failure detection time by cluster size. */
 final class DetectionTime implements Experiment {
 
   static final Measure T_PROBE = Measure.seconds("t_probe");
@@ -138,7 +138,10 @@ final class DetectionTime implements Experiment {
     return point.param1().equals(PERCENT) ? (int) Math.ceil(point.n() / 100.0) : 1;
   }
 
-  /** Not a number if it did not happen to one of them. */
+  /**
+   * Returns the mean seconds from {@code start} to each victim's {@code moment}, or NaN if any
+   * victim has none.
+   */
   private static double mean(List<SimNode> victims, long start, ToLongFunction<SimNode> moment) {
     return victims.stream()
         .mapToLong(moment)
@@ -165,7 +168,7 @@ final class DetectionTime implements Experiment {
     }
   }
 
-  /** One crash with the default settings. */
+  /** Returns whether the point simulates a single crash with default settings. */
   private static boolean plain(Point point) {
     return point.param1().equals(ONE) && point.lifeguard() == Lifeguard.ALL && point.alpha() == 4;
   }
@@ -214,7 +217,7 @@ final class DetectionTime implements Experiment {
         + (point.param1().equals(PERCENT) ? ", 1 % crash" : "");
   }
 
-  /** Maximum suspicion timeout in seconds, as configured. */
+  /** Returns the maximum suspicion timeout in seconds. */
   private static double longest(Point point) {
     return point.minSuspicion() * point.beta();
   }

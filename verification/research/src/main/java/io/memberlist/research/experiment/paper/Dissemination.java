@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** E2: dissemination time against n. */
+/** Experiment E2: measures how fast gossip spreads, by cluster size. */
 final class Dissemination implements Experiment {
 
   static final Measure T_100 = Measure.seconds("t_100");
@@ -40,7 +40,7 @@ final class Dissemination implements Experiment {
   private static final String UNPROBED = "alive; nobody probes";
   private static final int MESSAGE_BYTES = 100;
 
-  /** From so many members on wrong suspicions fill the gossip at a loss of 30 %. */
+  /** The cluster size from which false suspicions saturate gossip at 30 % packet loss. */
   private static final int OVERLOADED = 3000;
 
   private static final double HEAVY_LOSS = 0.3;
@@ -127,7 +127,7 @@ final class Dissemination implements Experiment {
     cluster.run(Clusters.CALM);
     cluster.run(Duration.ofNanos(random.between(0, interval.toNanos())));
     var rumour = spread(point, cluster, apps, random);
-    cluster.run(Duration.ofSeconds(2)); // the last copies
+    cluster.run(Duration.ofSeconds(2)); // Lets the nodes send their remaining copies.
     return new Sample(seed)
         .put(T_50, rumour.time(50))
         .put(T_99, rumour.time(99))
@@ -217,7 +217,7 @@ final class Dissemination implements Experiment {
         && !point.param1().equals(UNPROBED);
   }
 
-  /** The default settings without loss. */
+  /** Returns whether the point spreads an alive message with default settings and no loss. */
   private static boolean plain(Point point) {
     return point.loss() == 0
         && point.param1().equals(ALIVE)

@@ -3,7 +3,7 @@ package io.memberlist.research.experiment.paper;
 import io.memberlist.research.experiment.Measure;
 import java.util.Map;
 
-/** Published and modelled values of load. */
+/** The published and modelled traffic figures that {@link Load} reports beside its results. */
 final class Expectations {
 
   private static final Map<String, String> CRASH =
@@ -35,7 +35,10 @@ final class Expectations {
     };
   }
 
-  /** Two tables of about 100 bytes per member in each exchange, at both ends. */
+  /**
+   * Estimates the stream bytes per member per second. Each state exchange carries two member lists
+   * of about 100 bytes per member, counted at both ends.
+   */
   private static double streamBytes(int n) {
     double log2 = Math.ceil(Math.log(n) / Math.log(2));
     return 4 * 100.0 * n / (30 * (log2 - 4));

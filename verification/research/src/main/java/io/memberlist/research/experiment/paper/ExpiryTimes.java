@@ -16,8 +16,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * E9: when an accusation that nobody answers becomes a verdict (§11.3). The accuser is the only
- * member left, so that the confirmations are those of the row.
+ * Part of experiment E9: checks that an unrefuted suspicion expires at the time that {@code
+ * docs/dev/protocol.md} §11.3 specifies. Only the accuser keeps running, so the experiment controls
+ * the number of confirmations.
  */
 final class ExpiryTimes {
 
@@ -26,11 +27,12 @@ final class ExpiryTimes {
   private static final Measure ERROR = new Measure("t_expiry off by", "ms");
 
   /**
-   * A row of the table.
+   * One test case for the suspicion timer.
    *
-   * @param confirmations c, all of them at {@code atMillis} after the accusation
-   * @param intervalMillis probe interval
-   * @param expiryMillis what §11.3 gives, counted from the accusation
+   * @param confirmations how many confirmations arrive, all {@code atMillis} after the suspicion
+   *     begins
+   * @param intervalMillis the probe interval
+   * @param expiryMillis the expected time from the start of the suspicion to its expiry
    */
   private record Row(
       int alpha,
@@ -47,13 +49,13 @@ final class ExpiryTimes {
     }
   }
 
-  /** Those of §11.3 and its defaults, then what §11.1 makes of larger clusters. */
+  /** The test cases, which vary the multipliers, cluster size and confirmations. */
   private static final List<Row> ROWS =
       List.of(
           new Row(5, 15, 8, 0, 0, 400, 30_000),
           new Row(5, 15, 8, 1, 2000, 400, 16_000),
           new Row(5, 15, 8, 2, 3000, 400, 7810),
-          new Row(5, 15, 8, 3, 4000, 400, 4000), // over already
+          new Row(5, 15, 8, 3, 4000, 400, 4000), // The shortened timeout has already passed.
           new Row(4, 6, 10, 0, 0, 1000, 24_000),
           new Row(4, 6, 10, 1, 0, 1000, 11_381),
           new Row(4, 6, 10, 2, 0, 1000, 4000),

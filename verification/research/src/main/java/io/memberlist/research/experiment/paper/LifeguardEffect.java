@@ -23,7 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** E4: Lifeguard, interval and threshold experiments. */
+/**
+ * Experiment E4: measures how well Lifeguard prevents false deaths while some members are blocked:
+ * periodically ("interval"), once ("threshold") or at random ("sustained").
+ */
 final class LifeguardEffect implements Experiment {
 
   static final Measure FP = Measure.count("FP");
@@ -69,7 +72,8 @@ final class LifeguardEffect implements Experiment {
       interval(List.of(4, 16), List.of(2048, 16_384), List.of(256), grid);
       grid.removeIf(LifeguardEffect::onlyReported);
       grid.replaceAll(point -> hasRareBursts(point) ? point.times(RUNS_OF_BURSTS) : point);
-      // for the comparison of variants: crash evidence needs stream pings
+      // Add a run with TCP pings for comparing the protocol variants,
+      // because the improved variant's crash detection needs them.
       grid.add(Point.of(MEMBERS, 1).withAlpha(5).with(INTERVAL + "; on", 16, "16384 ms; 256 ms"));
       return grid;
     }
@@ -92,13 +96,16 @@ final class LifeguardEffect implements Experiment {
     return grid;
   }
 
-  /** What no gate of the quick profile needs. */
+  /** Returns whether the quick profile can skip the point because no pass criterion needs it. */
   private static boolean onlyReported(Point point) {
     boolean alone = List.of(Lifeguard.PROBE, Lifeguard.BUDDY).contains(point.lifeguard());
     return point.alpha() == 2 || alone && !LifeguardVerdicts.harmless(point);
   }
 
-  /** Where Lifeguard and LHA-Suspicion have their false deaths: from none to 37 in a run. */
+  /**
+   * Returns whether false deaths at this point come in rare bursts (0 to 37 per run) despite
+   * suspicion confirmations, so that it needs many runs.
+   */
   private static boolean hasRareBursts(Point point) {
     return point.alpha() == 5
         && List.of(Lifeguard.SUSPICION, Lifeguard.ALL).contains(point.lifeguard())
@@ -106,7 +113,10 @@ final class LifeguardEffect implements Experiment {
         && block(point).toMillis() == 16_384;
   }
 
-  /** Sums over the grid are judged, so that each situation is run once. */
+  /**
+   * Adds the points with periodic blocking. One run each is enough, because the pass criteria apply
+   * to sums over the grid.
+   */
   private static void interval(
       List<Integer> members, List<Integer> blocks, List<Integer> pauses, List<Point> grid) {
     for (int c : members) {
@@ -119,7 +129,7 @@ final class LifeguardEffect implements Experiment {
     }
   }
 
-  /** Each sixth situation again, for the report. */
+  /** Returns every sixth scenario again with TCP pings enabled, for the report. */
   private static List<Point> withStreams(List<Point> grid) {
     var situations = grid.stream().filter(point -> point.lifeguard() == Lifeguard.NONE).toList();
     var again = new ArrayList<Point>();
@@ -177,7 +187,10 @@ final class LifeguardEffect implements Experiment {
     return sample.hash(cluster.hash());
   }
 
-  /** Whom a refutation misses learns of it by its next state exchange, each 90 s. */
+  /**
+   * Records how often blocked members are still not listed as alive, now and up to 180 s later. A
+   * node that misses a refutation must wait for its next state exchange, which runs every 90 s.
+   */
   private static void recovered(SimCluster cluster, List<SimNode> blocked, Sample sample) {
     long late = Accusations.notAlive(cluster, blocked::contains);
     sample.put(LATE, late);
@@ -217,7 +230,7 @@ final class LifeguardEffect implements Experiment {
         .orElse(Double.NaN);
   }
 
-  /** Blocked and free in turns of random length, 2 s and 0.5 s on average. */
+  /** Alternately blocks and unblocks the node for random times that average 2 s and 0.5 s. */
   private static void sustain(SimCluster cluster, SimNode node, SimRandom random, long start) {
     if (cluster.clock().now() - start < Duration.ofSeconds(300).toNanos()) {
       var on = Clusters.duration(-2 * Math.log(1 - random.nextDouble()));

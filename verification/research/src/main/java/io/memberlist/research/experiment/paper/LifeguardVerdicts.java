@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** Sums over the grid of E4, as shares of SWIM's. */
+/** Evaluates experiment E4 by comparing Lifeguard's totals with those of plain SWIM. */
 final class LifeguardVerdicts {
 
   private static final int ENOUGH = 50;
@@ -28,7 +28,7 @@ final class LifeguardVerdicts {
     this.verdicts = verdicts;
   }
 
-  /** A point of the interval experiment without stream pings. */
+  /** Returns whether the point has periodic blocking, no TCP pings and the given settings. */
   static boolean is(Point point, Lifeguard lifeguard, int alpha) {
     return interval(point) && point.lifeguard() == lifeguard && point.alpha() == alpha;
   }
@@ -37,7 +37,7 @@ final class LifeguardVerdicts {
     return point.param1().equals(LifeguardEffect.INTERVAL + "; off");
   }
 
-  /** The numbers of blocked members of the grid, in order. */
+  /** Returns the distinct numbers of blocked members in the grid, in ascending order. */
   static List<Integer> members(Results results) {
     return results.points(LifeguardVerdicts::interval).stream()
         .map(point -> Integer.parseInt(point.param2()))
@@ -46,7 +46,7 @@ final class LifeguardVerdicts {
         .toList();
   }
 
-  /** Only the interval experiment without stream pings is judged; the others are reported. */
+  /** Evaluates the runs with periodic blocking and no TCP pings. Other runs are only reported. */
   void judge() {
     if (results.points(LifeguardVerdicts::interval).isEmpty()) {
       return;
@@ -105,7 +105,10 @@ final class LifeguardVerdicts {
     verdicts.atMost(gate, Estimate.exact(measured), limit);
   }
 
-  /** Only if the mechanism was tried wherever SWIM was. */
+  /**
+   * Reports the results with these Lifeguard features as percentages of plain SWIM's, unless they
+   * cover fewer scenarios.
+   */
   private void share(String name, Lifeguard lifeguard) {
     if (situations(lifeguard, 5) < situations(Lifeguard.NONE, 5)) {
       return;
@@ -142,19 +145,19 @@ final class LifeguardVerdicts {
   }
 
   /**
-   * Returns by how much the false deaths with all three mechanisms exceed 1.1 times those with
-   * confirmations alone, for each pair of runs with the same situation and seed.
+   * Returns, for each scenario and seed, the false deaths with all Lifeguard features minus 1.1
+   * times those with suspicion confirmations alone.
    *
-   * <p>In the quick profile, these deaths come from the situation in which 16 members are blocked
-   * for 16 s at a time, and vary from 0 to 37 between runs. Over the seeds 1 to 100, no difference
-   * shows: confirmations alone have 883 and all three mechanisms 936, a ratio of 1.06 with a 95 %
-   * interval of 0.86 to 1.32. Yet a single run exceeds the limit for 52 of those seeds.
+   * <p>In the quick profile, these deaths come from the scenario that blocks 16 members for 16 s at
+   * a time, and vary from 0 to 37 per run. Seeds 1 to 100 show no significant difference: 883 with
+   * confirmations alone and 936 with all features, a ratio of 1.06 (95 % interval 0.86 to 1.32).
+   * Yet a single run exceeds the limit for 52 of those seeds.
    *
-   * <p>The quick profile therefore runs that situation 32 times with each of the two, which takes
-   * one CPU minute, and fails if the mean excess is above three standard errors. Resampling the 100
-   * runs shows that the gate fails by chance for about one seed in 500. It catches a doubling of
-   * false deaths in about half of the cases, and a tripling in 96 %. Only the full profile holds
-   * the sum itself to 1.1.
+   * <p>The quick profile therefore runs that scenario 32 times per configuration, which takes one
+   * CPU minute, and fails if the mean excess is above three standard errors. Resampling the 100
+   * runs shows that this check fails by chance for about one seed in 500. It detects a doubling of
+   * false deaths about half the time, and a tripling 96 % of the time. Only the full profile
+   * strictly enforces the factor of 1.1.
    */
   private SampleStatistics excessOverSuspicion() {
     var excess = DoubleStream.builder();
@@ -172,12 +175,18 @@ final class LifeguardVerdicts {
     return Objects.requireNonNull(sample.value(LifeguardEffect.FP));
   }
 
-  /** Whether the blocks are too short for a false death, whatever mechanisms are on. */
+  /**
+   * Returns whether the point blocks members too briefly to cause a false death, with or without
+   * Lifeguard.
+   */
   static boolean harmless(Point point) {
     return Integer.parseInt(point.param3().split(" ms", -1)[0]) <= HARMLESS_MILLIS;
   }
 
-  /** Spearman's: the numbers of blocked members are in order already. */
+  /**
+   * Returns Spearman's rank correlation between the number of blocked members and plain SWIM's
+   * false deaths. The member counts are sorted, so their index is their rank.
+   */
   private double correlation() {
     var members = members(results);
     var counts =

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** E3: message and byte load against n. */
+/** Experiment E3: measures each member's traffic by cluster size. */
 final class Load implements Experiment {
 
   private static final Measure MSGS = new Measure("msgs", "1/s");
@@ -49,7 +49,7 @@ final class Load implements Experiment {
   private static final String RUMOUR = "one rumour";
   private static final int PACKET_LIMIT = 1400;
 
-  /** In larger clusters the copies of all rumours are not counted, which takes memory. */
+  /** The largest cluster in which copies of every rumour are counted, to limit memory use. */
   private static final int COUNTED = 1000;
 
   private static final int CRASHES = 10;
@@ -88,7 +88,8 @@ final class Load implements Experiment {
         for (var exchanges : List.of(OFF, ON)) {
           var point = Point.of(n, n < 1000 ? 5 : 1).withLoss(loss);
           grid.add(point.with(exchanges, CALM, ""));
-          // fewer members do not fail within 300 s, and 10,000 take too long
+          // Skip churn below 100 members, where a run has at most one failure,
+          // and for 10,000 members with packet loss, which takes too long.
           if (n >= 100 && (n < 10_000 || loss == 0)) {
             grid.add(point.with(exchanges, CHURN, ""));
           }
@@ -142,7 +143,10 @@ final class Load implements Experiment {
     TYPES.forEach((type, name) -> sample.put(new Measure(name, "1/s"), traffic.ofType(type)));
   }
 
-  /** Measures over windows that begin at the same time, the longest last. */
+  /**
+   * Crashes ten members and measures the traffic in windows that all begin 10 s earlier. {@code
+   * windows} gives their lengths in seconds, longest last.
+   */
   private static void crash(SimCluster cluster, SimRandom random, Sample sample, int... windows) {
     int longest = windows[windows.length - 1];
     cluster.run(Duration.ofSeconds(30));

@@ -4,7 +4,7 @@ import io.memberlist.research.experiment.Experiment;
 import java.util.List;
 import java.util.Optional;
 
-/** The experiments there are. */
+/** The registry of all experiments. */
 public final class Papers {
 
   private static final List<Experiment> ALL =
@@ -21,12 +21,11 @@ public final class Papers {
 
   private Papers() {}
 
-  /** All, by number. */
   public static List<Experiment> all() {
     return ALL;
   }
 
-  /** The one of that id, in any case. */
+  /** Finds the experiment with the given id, ignoring case. */
   public static Optional<Experiment> of(String id) {
     return ALL.stream().filter(each -> each.id().equalsIgnoreCase(id)).findFirst();
   }

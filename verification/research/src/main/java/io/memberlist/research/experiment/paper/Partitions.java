@@ -23,7 +23,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** E7: partition and heal. */
+/**
+ * Experiment E7: measures how a cluster splits during a network partition and recovers afterwards.
+ */
 final class Partitions implements Experiment {
 
   private static final Measure T_SPLIT = Measure.seconds("t_split");
@@ -40,7 +42,7 @@ final class Partitions implements Experiment {
   private static final Measure QUEUED = Measure.count("rumours queued at the end");
   private static final Measure BYTES = new Measure("bytes while healing", "B/s");
 
-  /** 15 packets with some 16 each. */
+  /** A node's gossip capacity: 15 packets a second, with about 16 rumours each. */
   private static final int RUMOURS_PER_SECOND = 240;
 
   private static final String HALVES = "50/50";
@@ -154,7 +156,7 @@ final class Partitions implements Experiment {
                 end + Duration.ofSeconds(30).toNanos(),
                 () -> seesAlive(cluster.nodes(), point.n()));
     sample.put(T_CALM, calm ? Clusters.seconds(start, cluster.clock().now()) : Double.NaN);
-    cluster.run(Duration.ofSeconds(20 + draining(point.n()))); // what is still under way
+    cluster.run(Duration.ofSeconds(20 + draining(point.n()))); // Lets gossip queues drain.
     long most = 0;
     for (int i = 0; i < point.n(); i++) {
       most = Math.max(most, refutations(cluster).get(i) - refutations.get(i));
@@ -162,7 +164,7 @@ final class Partitions implements Experiment {
     sample.put(REFUTATIONS, most);
   }
 
-  /** Seconds that a rumour about each member takes to be sent as often as it is to be. */
+  /** Returns the seconds that a node needs to send all copies of one rumour about every member. */
   private static int draining(int members) {
     int copies = 4 * Integer.toString(members).length();
     return members * copies / RUMOURS_PER_SECOND;
@@ -204,7 +206,10 @@ final class Partitions implements Experiment {
     return cluster.nodes().stream().map(node -> node.count(Metric.REFUTATIONS)).toList();
   }
 
-  /** Pairs of one side that do not see each other as members. */
+  /**
+   * Counts the ordered pairs of nodes on one side of the partition in which the first does not list
+   * the second as a member.
+   */
   private static long missing(List<SimNode> side) {
     long missing = 0;
     for (var node : side) {

@@ -5,12 +5,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Chooses by chance. */
 final class RandomSelection {
 
   private RandomSelection() {}
 
-  /** So many different ones, in random order. */
+  /** Returns {@code number} distinct, randomly chosen elements in random order. */
   static <T> List<T> of(List<T> all, int number, SimRandom random) {
     var left = new ArrayList<>(all);
     for (int i = 0; i < number; i++) {

@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** E9: suspicion and refutation. */
+/** Experiment E9: checks that a healthy member refutes a false suspicion in time. */
 final class Refutation implements Experiment {
 
   private static final Measure T_TOLD = Measure.seconds("t_told");
@@ -46,7 +46,10 @@ final class Refutation implements Experiment {
   private static final String BLOCKED = "accused blocked 3 s";
   private static final String ONE_LINK = "accused has one link";
 
-  /** Up to here nothing may go wrong; beyond, what follows from rumours that are lost for good. */
+  /**
+   * The highest packet loss at which the strict pass criteria apply. Above it, they allow for
+   * rumours that never reach some members.
+   */
   private static final double LOSS_WITHOUT_MISSES = 0.1;
 
   private static final double SHARE_DESPITE_LOSS = 0.8;
@@ -71,7 +74,7 @@ final class Refutation implements Experiment {
   public List<Point> grid(Profile profile, Variant variant) {
     boolean quick = profile == Profile.QUICK;
     var grid = new ArrayList<Point>();
-    if (variant == Variant.COMPAT) { // the formula is that of the plain protocol
+    if (variant == Variant.COMPAT) { // Expected times assume no improvements.
       grid.addAll(ExpiryTimes.grid());
     }
     for (int n : quick ? List.of(100, 1000) : List.of(3, 10, 100, 1000)) {
@@ -141,7 +144,10 @@ final class Refutation implements Experiment {
     }
   }
 
-  /** As if the accuser's own probe had failed, or its suspicion had run out. */
+  /**
+   * Injects a suspect or dead message, as if the accuser's probe had failed or its suspicion had
+   * expired.
+   */
   private static void accuse(Point point, SimNode accuser, SimNode accused, int incarnation) {
     Message message =
         point.param1().equals(SUSPECT)
@@ -150,7 +156,10 @@ final class Refutation implements Experiment {
     accuser.learn(message, accuser);
   }
 
-  /** With loss the accused may be accused once more by a real probe, and has to object again. */
+  /**
+   * Returns how often the accused raised its incarnation, discounting extra refutations caused by
+   * real probes that failed under packet loss.
+   */
   private static int unasked(int raised, int failedProbes) {
     return raised - Math.max(0, Math.min(raised - 1, failedProbes));
   }
@@ -162,7 +171,10 @@ final class Refutation implements Experiment {
         .count();
   }
 
-  /** The same once more, which is old now; then a rumour for comparison. */
+  /**
+   * Repeats the accusation, which is normally stale by now, and records whether it changes the
+   * accuser's state. Then times an ordinary rumour for comparison.
+   */
   private static void repeat(
       Point point,
       SimCluster cluster,

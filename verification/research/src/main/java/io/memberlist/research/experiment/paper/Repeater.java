@@ -5,7 +5,7 @@ import io.memberlist.broadcast.Broadcast;
 import io.memberlist.broadcast.TransmitLimitedQueue;
 import io.memberlist.broadcast.UniqueBroadcast;
 
-/** An application that passes a message on when it sees it for the first time. */
+/** A simulated application that forwards a user message by gossip when it first receives it. */
 final class Repeater implements Delegate {
 
   private static final int RETRANSMIT_MULT = 4;
@@ -17,7 +17,7 @@ final class Repeater implements Delegate {
     queue = new TransmitLimitedQueue(RETRANSMIT_MULT, () -> nodes);
   }
 
-  /** Sends it to all. */
+  /** Starts gossiping the message from this node. */
   void begin(byte[] message) {
     notifyMsg(message);
   }
@@ -34,7 +34,7 @@ final class Repeater implements Delegate {
     }
   }
 
-  /** Stands for itself only. */
+  /** A broadcast that never replaces another in the queue. */
   private record Copy(byte[] message) implements UniqueBroadcast {
     @Override
     public boolean invalidates(Broadcast other) {

@@ -14,10 +14,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** E8: rolling restart. */
+/** Experiment E8: measures what the running members see during a rolling restart. */
 final class RollingRestart implements Experiment {
 
-  /** How a member comes back. */
+  /** The name and address that a member has after its restart. */
   enum Identity {
     SAME("same"),
     NEW_ADDRESS("new address"),
@@ -49,12 +49,13 @@ final class RollingRestart implements Experiment {
   private static final String KILL = "kill";
 
   /**
-   * A rumour of which everybody sends 8 copies misses a member with probability e^-8; who missed
-   * the goodbye sees neither leave nor join.
+   * The required fraction of observing nodes that see one leave and one join. It is below 1 because
+   * gossip with 8 copies per node misses a node with probability e^-8, and a node that misses the
+   * leave sees neither event.
    */
   private static final double MOST_BYSTANDERS = 0.998;
 
-  /** Seconds: what the word of a member takes to be everywhere, and more. */
+  /** Gossip should reach all members well within this many seconds. */
   private static final double AT_ONCE = 5;
 
   private static final double EXCHANGE_INTERVAL = 30;
@@ -198,14 +199,19 @@ final class RollingRestart implements Experiment {
   }
 
   /**
-   * Members that return together may miss one another until the first state exchange (§10.9, 21.1).
+   * Returns the seconds allowed for all member lists to become complete. Without the protocol
+   * improvements, members that restart together may miss each other until their first state
+   * exchange.
    */
   private static double completion(Point point, Variant variant) {
     boolean mayMiss = variant == Variant.COMPAT && atATime(point) > 1;
     return mayMiss ? firstExchange(point.n()) : AT_ONCE;
   }
 
-  /** Seconds within which a member of such a cluster exchanges states after its start (§10.1). */
+  /**
+   * Returns an upper bound on the seconds from a node's start to its first periodic state exchange,
+   * in a cluster of {@code n} members.
+   */
   private static double firstExchange(int n) {
     double factor = 1 + Math.max(0, Math.ceil(Math.log(n / 32.0) / Math.log(2)));
     return EXCHANGE_INTERVAL * (1 + factor);

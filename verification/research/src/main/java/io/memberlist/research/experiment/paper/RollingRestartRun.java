@@ -24,9 +24,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restarts every member once, in random order. The next restart begins when the member is Alive at
- * all that are not being restarted, after a minute in any case. The restart is over when it is
- * Alive everywhere.
+ * Restarts every member once, in random order, and records what the other nodes see.
+ *
+ * <p>The next restart is scheduled once all nodes that are not restarting list the member as alive,
+ * or at the latest a minute after its start. A restart is finished once all running nodes list it
+ * as alive.
  */
 final class RollingRestartRun implements NodeObserver {
 
@@ -35,7 +37,10 @@ final class RollingRestartRun implements NodeObserver {
   private static final Duration SETTLED = Duration.ofSeconds(10);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /** More than a round of probes, a suspicion that nobody shares, and a state exchange take. */
+  /**
+   * How long to wait for convergence after the last graceful restart. It exceeds a probe round, an
+   * unconfirmed suspicion and a state exchange together.
+   */
   private static final Duration AFTERWARDS = Duration.ofMinutes(10);
 
   private static final int SEEDS = 3;
@@ -84,7 +89,7 @@ final class RollingRestartRun implements NodeObserver {
     left = new ArrayDeque<>(RandomSelection.of(cluster.nodes(), cluster.size(), random));
   }
 
-  /** Does it all. */
+  /** Runs the simulation until all members have been restarted. */
   void run() {
     cluster.observe(this);
     int all = left.size();
@@ -148,7 +153,10 @@ final class RollingRestartRun implements NodeObserver {
     }
   }
 
-  /** Who joins does not learn of those who are suspected at that moment: they count as down. */
+  /**
+   * Counts the members that the observer lacks although they are not restarting. Suspected members
+   * are excluded, because a joining node does not learn of them.
+   */
   private int lostBy(SimNode observer) {
     return (int)
         cluster.nodes().stream()
@@ -166,12 +174,15 @@ final class RollingRestartRun implements NodeObserver {
     return observer.sees(node) == NodeState.SUSPECT;
   }
 
-  /** Whether its restart is over or has not begun. */
+  /** Returns whether the node is running and its restart has finished or not yet begun. */
   private boolean steady(SimNode node) {
     return node.running() && !active.containsKey(node) && !unfinished.containsKey(node);
   }
 
-  /** Whether a steady member runs at that address. */
+  /**
+   * Returns whether the member declared dead is in fact running at that address and is not
+   * restarting.
+   */
   private boolean present(Node declaredDead) {
     return cluster.nodes().stream()
         .filter(this::steady)
@@ -248,7 +259,7 @@ final class RollingRestartRun implements NodeObserver {
       join = node.join(RandomSelection.of(others(), seeds, random).toArray(SimNode[]::new));
     }
 
-    /** Is called every 10 ms while it goes on. */
+    /** Checks the progress of this restart; called every 10 ms. */
     private void look() {
       long now = cluster.clock().now();
       if (start < 0) {
@@ -268,12 +279,18 @@ final class RollingRestartRun implements NodeObserver {
       return join.done() && all(this::isOther, this::seesBack);
     }
 
-    /** Also at those who are being restarted themselves. */
+    /**
+     * Returns whether the join is done and all running nodes, even restarting ones, list the member
+     * as alive again.
+     */
     private boolean isBackAtAll() {
       return join.done() && all(other -> other != node && other.running(), this::seesBack);
     }
 
-    /** Asks first who said no the last time: that is a hundred times a second. */
+    /**
+     * Returns whether every node that matches {@code asked} also matches {@code agrees}. The node
+     * that last disagreed is tested first, because this runs 100 times a second.
+     */
     private boolean all(Predicate<SimNode> asked, Predicate<SimNode> agrees) {
       if (lastToAgree != null && asked.test(lastToAgree) && !agrees.test(lastToAgree)) {
         return false;
@@ -316,7 +333,7 @@ final class RollingRestartRun implements NodeObserver {
       }
     }
 
-    /** What those have seen who ran all the time. */
+    /** Records the leave and join counts of the nodes that ran throughout this restart. */
     private void settle() {
       settled++;
       lives.forEach(
@@ -336,37 +353,48 @@ final class RollingRestartRun implements NodeObserver {
     return new SampleStatistics(values.stream().mapToDouble(Double::doubleValue).toArray());
   }
 
-  /** Seconds from stop until gone everywhere; of those that were. */
+  /**
+   * Returns the seconds from a member's stop until the other nodes had removed it. Omits members
+   * that started again before that.
+   */
   SampleStatistics gone() {
     return of(gone);
   }
 
-  /** Seconds from start until Alive everywhere; of those that came back within 60 s. */
+  /**
+   * Returns the seconds from a member's start until the other nodes listed it as alive. Omits
+   * restarts that took over 60 s.
+   */
   SampleStatistics back() {
     return of(back);
   }
 
-  /** Leave events per restart and bystander. */
+  /** Returns the number of leave events per restart and observing node. */
   SampleStatistics leaves() {
     return of(leaves);
   }
 
-  /** Join events per restart and bystander. */
+  /** Returns the number of join events per restart and observing node. */
   SampleStatistics joins() {
     return of(joins);
   }
 
-  /** Restarts and bystanders with another number of joins than of leaves. */
+  /**
+   * Returns how often an observing node saw unequal numbers of joins and leaves for one restart.
+   */
   int uneven() {
     return uneven;
   }
 
-  /** Share of restarts and bystanders with one leave and one join. */
+  /**
+   * Returns the fraction of cases in which an observing node saw exactly one leave and one join for
+   * a restart.
+   */
   double onceEach() {
     return (double) onceEach / leaves.size();
   }
 
-  /** Dead events about members whose restart was over or had not begun. */
+  /** Returns how often a node declared a member dead that was running and not restarting. */
   int falseDeaths() {
     return falseDeaths;
   }
@@ -375,22 +403,22 @@ final class RollingRestartRun implements NodeObserver {
     return conflicts;
   }
 
-  /** Members that somebody did not see who was not being restarted. */
+  /** Returns the most members missing at once from the list of a node that was not restarting. */
   int mostMissing() {
     return mostMissing;
   }
 
   /**
-   * Those of them whose restart was over or had not begun, and who were not suspected; sampled
-   * every second.
+   * Returns the most members that one node lacked at once although they were neither restarting nor
+   * suspected. Sampled once a second.
    */
   int lost() {
     return lost;
   }
 
   /**
-   * Seconds from the last start until all saw all; not a number if that took over 10 minutes, or
-   * over 10 s after kills.
+   * Returns the seconds from the last start until every node listed all members as alive. Returns
+   * NaN if the run ended first: it waits 10 minutes after graceful restarts, and 10 s after kills.
    */
   double complete() {
     return complete;

@@ -7,10 +7,10 @@ import io.memberlist.research.experiment.SampleStatistics;
 import java.util.List;
 import java.util.function.Function;
 
-/** How a mean grows with n: least squares over log10 n. */
+/** Estimates the least-squares slope of a measured mean against log10 of the cluster size. */
 final class Slope {
 
-  /** Half a 95 % interval in standard errors. */
+  /** The half-width of a 95 % confidence interval, in standard errors. */
   private static final double NORMAL = 1.96;
 
   private Slope() {}

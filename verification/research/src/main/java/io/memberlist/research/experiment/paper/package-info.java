@@ -1,22 +1,24 @@
 /**
- * What the papers on SWIM, Lifeguard and Rapid measured, repeated with this library: the
- * experiments E1 to E9, with their grids, gates and published values.
+ * The experiments E1 to E9, which repeat measurements from the SWIM, Lifeguard and Rapid papers
+ * with this library.
  *
  * <p>Start at {@link io.memberlist.research.experiment.paper.Papers}. Unless an experiment says
- * otherwise, all members begin with knowing one another, five seconds pass before anything is
- * measured, and the settings are the LAN preset without compression.
+ * otherwise, all members know each other from the start, measurements begin after five seconds, and
+ * nodes use the LAN preset without compression. The common measures are:
  *
  * <ul>
- *   <li>{@code t_probe}, {@code t_suspect}: from the failure until the first failed probe begins,
- *       and until the first member suspects the failed one
- *   <li>{@code t_dead_first}, {@code t_dead_all}: until the first, and the last running member
- *       declares it dead
- *   <li>{@code t_50} … {@code t_100}: until that many percent of the members hold a rumour
- *   <li>{@code FP}: deaths of members that neither crashed nor left nor were disturbed, counted at
- *       every member; {@code FP-} at members that were not disturbed themselves
- *   <li>{@code msgs}, {@code bytes}, {@code stream_bytes}: sent by a member each second, a packet
- *       with several messages being one, without headers of UDP and TCP
- *   <li>flaps: how often a disturbed member came back to life
+ *   <li>{@code t_probe}, {@code t_suspect}: the time from a failure until the first failed probe
+ *       begins, and until the first suspicion
+ *   <li>{@code t_dead_first}, {@code t_dead_all}: the time until the first and the last running
+ *       node declare the member dead
+ *   <li>{@code t_50} … {@code t_100}: the time until that percentage of members has a rumour (a
+ *       gossip message)
+ *   <li>{@code FP} (false positives): how often any node declared a healthy member dead; {@code
+ *       FP−} counts only declarations by healthy nodes
+ *   <li>{@code msgs}, {@code bytes}: the packets and bytes that a member sends per second, without
+ *       headers (E4 reports totals instead)
+ *   <li>{@code stream_bytes}: the TCP payload that a member sends and receives per second
+ *   <li>flaps: how often an impaired member rejoined after being declared dead
  * </ul>
  */
 @NullMarked
