@@ -5,19 +5,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One axis of a plot.
+ * One axis of a plot, which maps values to pixel positions.
  *
- * @param low value at the start
- * @param high value at the end
- * @param logarithmic whether places go by the logarithm
- * @param start place of the low end
- * @param end place of the high end
+ * @param low the lowest value
+ * @param high the highest value
+ * @param logarithmic whether the scale is logarithmic
+ * @param start the position of {@code low}
+ * @param end the position of {@code high}
  */
 record Axis(double low, double high, boolean logarithmic, double start, double end) {
 
   private static final int TICKS = 6;
 
-  /** An axis that holds all values; a linear one may begin at 0. */
+  /** Creates an axis that covers the values. {@code fromZero} extends a linear axis to 0. */
   static Axis of(double[] values, boolean logarithmic, boolean fromZero, double start, double end) {
     double low = Arrays.stream(values).filter(v -> !logarithmic || v > 0).min().orElse(1);
     double high = Math.max(Arrays.stream(values).max().orElse(10), low);

@@ -7,20 +7,20 @@ import io.memberlist.simulator.network.LinkConditions;
 import io.memberlist.simulator.time.SimRandom;
 import java.time.Duration;
 
-/** The base configuration of 1.4 and how experiments begin. */
+/** Cluster setup and time conversions that the experiments share. */
 public final class Clusters {
 
-  /** What passes after a warm start before anything is measured. */
+  /** How long a new cluster runs before measurements begin. */
   public static final Duration CALM = Duration.ofSeconds(5);
 
-  /** Probe interval of the base configuration. */
+  /** The default probe interval. */
   public static final long PERIOD_NANOS = 1_000_000_000;
 
   private static final long CHOICES = 0xE0;
 
   private Clusters() {}
 
-  /** A cluster as a point wants it: LAN defaults with its multipliers, mechanisms and loss. */
+  /** Returns a builder for a cluster with LAN defaults and the parameters of the grid point. */
   public static SimClusterBuilder of(Point point, Variant variant, long seed) {
     return SimCluster.of(seed)
         .nodes(point.n())
@@ -31,17 +31,16 @@ public final class Clusters {
             config -> config.suspicionMult(point.alpha()).suspicionMaxTimeoutMult(point.beta()));
   }
 
-  /** What the experiment itself leaves to chance. */
+  /** Returns the random generator for an experiment's own choices, such as which node fails. */
   public static SimRandom choices(long seed) {
     return new SimRandom(seed, CHOICES);
   }
 
-  /** Seconds between two moments of virtual time. */
+  /** Returns the seconds between two nanosecond timestamps. */
   public static double seconds(long from, long to) {
     return (to - from) / 1e9;
   }
 
-  /** So many seconds. */
   public static Duration duration(double seconds) {
     return Duration.ofNanos(Math.round(seconds * 1e9));
   }

@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.function.Predicate;
 
 /**
- * The improved variant against compat: whether there is more of something bad. Runs of the same
- * point and seed are compared with each other.
+ * Checks that the protocol improvements do not increase an unwanted measure, such as false deaths.
+ * It compares runs with the same parameters and seed.
  */
 record Comparison(Results compat, Results improved, Measure measure) {
 
   void judge(Verdicts verdicts) {
-    // what users have; without its mechanisms there is so much of it that chance decides
+    // Only runs with all Lifeguard features, the normal configuration, can fail the check.
+    // Without Lifeguard, the counts are so high that noise would decide the result.
     verdicts.atMost(
         "no new " + measure.name() + ": improved minus compat, per run with all mechanisms",
         Estimate.mean(differences(point -> point.lifeguard() == Lifeguard.ALL)),

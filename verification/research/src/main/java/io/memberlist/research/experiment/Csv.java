@@ -5,7 +5,7 @@ import java.io.Writer;
 import java.util.List;
 import java.util.Locale;
 
-/** The long format of 1.6: one measured value a row. */
+/** Writes results as CSV, with one measured value per row. */
 final class Csv {
 
   private static final String HEADER =

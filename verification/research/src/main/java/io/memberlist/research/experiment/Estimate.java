@@ -1,38 +1,38 @@
 package io.memberlist.research.experiment;
 
 /**
- * A measured value as gates take it.
+ * A measured value with its uncertainty.
  *
- * @param value best estimate
- * @param interval where it is with at least 95 % confidence
+ * @param value the best estimate
+ * @param interval the confidence interval, normally at 95 %
  */
 public record Estimate(double value, Interval interval) {
 
-  /** A value that is exact. */
+  /** Returns an estimate without uncertainty. */
   public static Estimate exact(double value) {
     return new Estimate(value, new Interval(value, value));
   }
 
-  /** The mean. */
+  /** Returns the mean with its 95 % confidence interval. */
   public static Estimate mean(SampleStatistics of) {
     return new Estimate(of.mean(), of.meanInterval());
   }
 
   /**
-   * The mean within three standard errors, for a value that lies at its limit: there the usual
-   * interval would fail one seed in twenty-five.
+   * Returns the mean ± three standard errors. Use it for a value that lies close to its limit,
+   * where the 95 % interval would fail the check for one seed in 25.
    */
   public static Estimate cautiousMean(SampleStatistics of) {
     double margin = 3 * of.standardError();
     return new Estimate(of.mean(), new Interval(of.mean() - margin, of.mean() + margin));
   }
 
-  /** The median. */
+  /** Returns the median with its 95 % confidence interval. */
   public static Estimate median(SampleStatistics of) {
     return new Estimate(of.median(), of.medianInterval());
   }
 
-  /** The quotient of two. */
+  /** Divides this estimate by another. */
   public Estimate over(Estimate other) {
     return new Estimate(value / other.value, interval.over(other.interval));
   }

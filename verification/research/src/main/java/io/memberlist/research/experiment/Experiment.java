@@ -3,43 +3,48 @@ package io.memberlist.research.experiment;
 import io.memberlist.simulator.Variant;
 import java.util.List;
 
-/** A question about clusters, and how it is answered. Without state: runs happen in parallel. */
+/**
+ * A simulation experiment that answers one question about clusters. Implementations must be
+ * stateless, because runs execute in parallel.
+ */
 public interface Experiment {
 
-  /** {@code E1} and so on. */
+  /** Returns the identifier, such as {@code E1}. */
   String id();
 
-  /** The question. */
   String question();
 
-  /** Names of the parameters that the points of its grid have, at most three. */
+  /** Returns the names of the experiment-specific parameters of a {@link Point}, at most three. */
   default List<String> parameters() {
     return List.of();
   }
 
-  /** The points to run. */
+  /** Returns the parameter combinations to run. */
   List<Point> grid(Profile profile, Variant variant);
 
-  /** Runs a point once and measures. */
+  /** Runs one simulation and returns its measurements. */
   Sample run(Point point, Variant variant, long seed);
 
-  /** Holds what was measured against the gates and goals. */
+  /** Checks the results against the experiment's limits and records the verdicts. */
   void judge(Results results, Verdicts verdicts);
 
   /**
-   * Measures of which the improved variant must not give more than compat, on the same points and
-   * seeds.
+   * Returns the measures that the protocol improvements must not increase, given the same
+   * parameters and seeds.
    */
   default List<Measure> noMoreThanCompat() {
     return List.of();
   }
 
-  /** What a mean, or mean / median / p99, is expected to be, with its source; empty for nothing. */
+  /**
+   * Returns the expected value and its source for the report, or an empty string if there is none.
+   * The value is usually a mean, or "mean / median / p99".
+   */
   default String expected(Point point, Variant variant, Measure measure) {
     return "";
   }
 
-  /** The figures to draw. */
+  /** Returns the charts to draw from the results. */
   default List<Plot> plots(Results results) {
     return List.of();
   }

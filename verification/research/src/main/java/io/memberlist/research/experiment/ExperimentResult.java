@@ -4,18 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An experiment that has been run in one variant.
+ * The outcome of running an experiment with one protocol variant.
  *
- * @param experiment what was run
- * @param results what was measured
- * @param verdicts how gates and goals came out
- * @param seed of the first repetition
- * @param seconds how long it took
+ * @param results the measurements
+ * @param verdicts the outcome of each check
+ * @param seed the seed of the first repetition
+ * @param seconds the elapsed real time
  */
 public record ExperimentResult(
     Experiment experiment, Results results, List<Verdict> verdicts, long seed, double seconds) {
 
-  /** A copy that is held against the same points and seeds in compat, too. */
+  /**
+   * Returns a copy with additional verdicts that compare this result with {@code compat}, the
+   * result without the protocol improvements.
+   */
   public ExperimentResult against(ExperimentResult compat) {
     var judged = new Verdicts(results.profile());
     for (var measure : experiment.noMoreThanCompat()) {
@@ -26,7 +28,7 @@ public record ExperimentResult(
     return new ExperimentResult(experiment, results, List.copyOf(all), seed, seconds);
   }
 
-  /** The gates that are not met. */
+  /** Returns the verdicts that failed. */
   public List<Verdict> failures() {
     return verdicts.stream().filter(verdict -> verdict.outcome() == Verdict.Outcome.FAIL).toList();
   }

@@ -14,15 +14,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Runs an experiment: every point of its grid for as many seeds as it wants, in parallel. The
- * result does not depend on the number of threads.
+ * Runs every parameter combination of an experiment in parallel, once per seed. The result does not
+ * depend on the number of threads.
  *
- * @param experiment what to run
- * @param profile how much of it
- * @param reduction what to leave out besides
- * @param seed of the first repetition; the others have the numbers after it
- * @param threads runs at the same time
- * @param progress is told after each run
+ * @param profile selects the quick or the full grid
+ * @param reduction narrows that grid further
+ * @param seed the seed of the first repetition; each further one adds 1
+ * @param threads the number of concurrent runs
+ * @param progress notified after each run
  */
 public record ExperimentRun(
     Experiment experiment,
@@ -32,17 +31,17 @@ public record ExperimentRun(
     int threads,
     Progress progress) {
 
-  /** Is told after each run, by any thread. */
+  /** Receives a call after each run, on any worker thread. */
   @FunctionalInterface
   public interface Progress {
-    /** One more of so many runs is done. */
+    /** Reports that one more run has finished; {@code all} is the total number of runs. */
     void done(int all);
   }
 
   private record Task(Point point, int repetition) {}
 
   /**
-   * Runs it all and judges.
+   * Runs all simulations and evaluates their results.
    *
    * @throws IllegalStateException if a run failed; the message says how to repeat it
    */
@@ -79,7 +78,7 @@ public record ExperimentRun(
     return all;
   }
 
-  /** The longest first, so that no core is idle at the end. */
+  /** Lists the runs with the largest clusters first, so that cores do not idle at the end. */
   private static List<Task> tasks(Collection<Point> grid) {
     var tasks = new ArrayList<Task>();
     for (var point : grid) {

@@ -1,11 +1,9 @@
 package io.memberlist.research.experiment;
 
-/** Where a value is with 95 % confidence; both ends belong to it. */
+/** A confidence interval, including both ends. */
 public record Interval(double low, double high) {
 
-  /**
-   * The quotient of two independent values: where it certainly is if both are in their intervals.
-   */
+  /** Returns the range of the quotient of two positive values that lie in these intervals. */
   public Interval over(Interval other) {
     return new Interval(low / other.high, high / other.low);
   }

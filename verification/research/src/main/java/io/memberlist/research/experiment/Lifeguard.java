@@ -2,7 +2,10 @@ package io.memberlist.research.experiment;
 
 import io.memberlist.internal.core.Protocol;
 
-/** Which of the three mechanisms of Lifeguard are active. */
+/**
+ * Selects the active features of Lifeguard, an extension of SWIM: the health score, suspicion
+ * confirmations, and notifying the suspect ("buddy").
+ */
 public enum Lifeguard {
   NONE("none", false, false, false),
   PROBE("probe", true, false, false),
@@ -23,7 +26,7 @@ public enum Lifeguard {
     this.buddy = buddy;
   }
 
-  /** The switches of the core. */
+  /** Returns the protocol options that enable these features. */
   public Protocol.Options options() {
     return new Protocol.Options(awareness, confirmations, buddy);
   }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The summary of an experiment as Markdown: one row per point and measure, then the verdicts. */
+/** Formats an experiment's verdicts and statistics as Markdown tables. */
 final class Markdown {
 
   private Markdown() {}

@@ -1,19 +1,18 @@
 package io.memberlist.research.experiment;
 
 /**
- * Something that a run measures.
+ * A quantity that a run measures.
  *
- * @param name as in the tables; the package {@code paper} explains them
- * @param unit of its values; empty for a number
+ * @param name the name in reports; the package {@code paper} explains the common ones
+ * @param unit the unit, or empty for a plain number
  */
 public record Measure(String name, String unit) {
 
-  /** A duration. */
   public static Measure seconds(String name) {
     return new Measure(name, "s");
   }
 
-  /** How many. */
+  /** Creates a measure without a unit. */
   public static Measure count(String name) {
     return new Measure(name, "");
   }

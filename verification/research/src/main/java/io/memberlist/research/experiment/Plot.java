@@ -3,15 +3,11 @@ package io.memberlist.research.experiment;
 import java.util.List;
 
 /**
- * A figure: lines over a common x.
+ * A line chart.
  *
- * @param name of its file, without extension
- * @param title above it
- * @param xLabel what x is
- * @param yLabel what y is
- * @param logarithmicX whether x is drawn by its logarithm
- * @param logarithmicY whether y is drawn by its logarithm
- * @param lines what is drawn
+ * @param name the file name, without extension
+ * @param logarithmicX whether the x axis is logarithmic
+ * @param logarithmicY whether the y axis is logarithmic
  */
 public record Plot(
     String name,
@@ -23,15 +19,15 @@ public record Plot(
     List<Line> lines) {
 
   /**
-   * A line.
+   * One data series of the chart.
    *
-   * @param name for the legend
-   * @param published whether these are somebody else's values, which are drawn dashed
-   * @param points x and y, by x
+   * @param name the label in the legend
+   * @param published whether the values come from a publication; such lines are dashed
+   * @param points the (x, y) pairs, ordered by x
    */
   public record Line(String name, boolean published, List<double[]> points) {}
 
-  /** Over the logarithm of n. */
+  /** Creates a chart with the cluster size on a logarithmic x axis. */
   public static Plot overN(String name, String title, String yLabel, List<Line> lines) {
     return new Plot(name, title, "members", yLabel, true, false, lines);
   }

@@ -1,17 +1,17 @@
 package io.memberlist.research.experiment;
 
 /**
- * A point of a grid.
+ * One combination of parameters in an experiment's grid.
  *
- * @param n members at the start
- * @param lifeguard mechanisms that are active
- * @param alpha {@code SuspicionMult}
- * @param beta {@code SuspicionMaxTimeoutMult}
- * @param loss of datagrams, independent, in [0, 1]
- * @param param1 the experiment says what it is; empty if it has none, as the next two
- * @param param2 see above
- * @param param3 see above
- * @param repetitions how often it is run, each time with the next seed
+ * @param n the cluster size
+ * @param lifeguard the active Lifeguard features
+ * @param alpha the {@code SuspicionMult} setting
+ * @param beta the {@code SuspicionMaxTimeoutMult} setting
+ * @param loss the probability that a packet is lost
+ * @param param1 the first experiment-specific parameter, or empty
+ * @param param2 the second, or empty
+ * @param param3 the third, or empty
+ * @param repetitions the number of runs, each with the next seed
  */
 public record Point(
     int n,
@@ -24,27 +24,26 @@ public record Point(
     String param3,
     int repetitions) {
 
-  /** The LAN defaults, all mechanisms, no loss. */
+  /** Creates a point with LAN defaults, all Lifeguard features and no packet loss. */
   public static Point of(int n, int repetitions) {
     return new Point(n, Lifeguard.ALL, 4, 6, 0, "", "", "", repetitions);
   }
 
-  /** A copy with other mechanisms. */
+  /** Returns a copy with the given Lifeguard features. */
   public Point with(Lifeguard other) {
     return new Point(n, other, alpha, beta, loss, param1, param2, param3, repetitions);
   }
 
-  /** A copy with another {@code SuspicionMult}. */
+  /** Returns a copy with the given {@code SuspicionMult}. */
   public Point withAlpha(int value) {
     return new Point(n, lifeguard, value, beta, loss, param1, param2, param3, repetitions);
   }
 
-  /** A copy with loss. */
   public Point withLoss(double value) {
     return new Point(n, lifeguard, alpha, beta, value, param1, param2, param3, repetitions);
   }
 
-  /** A copy with other parameters of the experiment. */
+  /** Returns a copy with the given experiment-specific parameters. */
   public Point with(Object first, Object second, Object third) {
     return new Point(
         n,
@@ -58,12 +57,12 @@ public record Point(
         repetitions);
   }
 
-  /** A copy that is run that often. */
+  /** Returns a copy with the given number of repetitions. */
   public Point times(int number) {
     return new Point(n, lifeguard, alpha, beta, loss, param1, param2, param3, number);
   }
 
-  /** The minimum suspicion timeout in seconds, with the LAN probe interval of 1 s (§11.1). */
+  /** Returns the minimum suspicion timeout in seconds, assuming a probe interval of 1 s. */
   public double minSuspicion() {
     return alpha * Math.max(1, Math.log10(n));
   }

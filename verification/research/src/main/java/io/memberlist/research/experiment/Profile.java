@@ -1,9 +1,9 @@
 package io.memberlist.research.experiment;
 
-/** How much of a grid is run. */
+/** Selects how thoroughly an experiment is run. */
 public enum Profile {
-  /** Part of the build: few points, few repetitions; gates look at confidence intervals. */
+  /** Runs a few cases as part of the build. Pass criteria allow for the confidence interval. */
   QUICK,
-  /** Before a release: the whole grid; gates look at means. */
+  /** Runs all cases, before a release. Pass criteria apply to the measured value itself. */
   FULL
 }

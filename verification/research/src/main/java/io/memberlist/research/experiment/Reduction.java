@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes a grid smaller.
+ * Narrows an experiment's grid of parameter combinations.
  *
- * @param minNodes points with fewer members are left out
- * @param maxNodes points with more members are left out
- * @param maxRepetitions no point is run more often
- * @param only points without that in one of their parameters are left out, {@code loss 0.3} being
- *     one; empty for all
- * @param thin only each so many-th situation is kept, with all mechanisms and multipliers of the
- *     grid; 1 for all
+ * @param minNodes the smallest cluster size to keep
+ * @param maxNodes the largest cluster size to keep
+ * @param maxRepetitions the most runs per combination
+ * @param only keeps the combinations with a parameter that contains this text, such as {@code loss
+ *     0.3}; empty keeps all
+ * @param thin keeps every n-th scenario; 1 keeps all. Combinations that differ only in Lifeguard
+ *     features or alpha are one scenario.
  */
 public record Reduction(int minNodes, int maxNodes, int maxRepetitions, String only, int thin) {
 
@@ -37,7 +37,10 @@ public record Reduction(int minNodes, int maxNodes, int maxRepetitions, String o
         || point.param3().contains(only);
   }
 
-  /** What is the same for all mechanisms and multipliers has one number. */
+  /**
+   * Returns the index of the point's scenario, adding it if new. Points that differ only in
+   * Lifeguard features, alpha or repetitions share an index.
+   */
   private static int number(Point point, List<Point> situations) {
     var situation = point.with(Lifeguard.ALL).withAlpha(0).times(1);
     int known = situations.indexOf(situation);

@@ -5,16 +5,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Writes what came of an experiment: CSV, Markdown and one SVG per figure. */
+/** Writes an experiment's results as CSV, Markdown and one SVG per chart. */
 public final class ResultFiles {
 
   private ResultFiles() {}
 
   /**
-   * Writes {@code E<k>.csv}, {@code E<k>.md} and the figures.
+   * Writes {@code E<k>.csv}, {@code E<k>.md} and the charts.
    *
-   * @param outcomes of one experiment, one per variant; not empty
-   * @param directory is made if it is not there
+   * @param outcomes the results of one experiment, one per variant; not empty
+   * @param directory the output directory, created if missing
    */
   public static void write(List<ExperimentResult> outcomes, Path directory) throws IOException {
     var id = outcomes.get(0).experiment().id();
@@ -43,7 +43,7 @@ public final class ResultFiles {
     Files.writeString(directory.resolve("summary.md"), text);
   }
 
-  /** The verdicts of one run as a Markdown table. */
+  /** Returns the result's verdicts as a Markdown table. */
   public static String verdicts(ExperimentResult outcome) {
     return Markdown.verdicts(outcome);
   }

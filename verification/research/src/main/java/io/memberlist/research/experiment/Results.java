@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** What the runs of a grid have measured, in one variant. */
+/** The measurements from all runs of an experiment with one protocol variant. */
 public final class Results {
 
   private final Profile profile;
@@ -23,49 +23,49 @@ public final class Results {
     this.samples = Collections.unmodifiableMap(new LinkedHashMap<>(samples));
   }
 
-  /** The profile that was run. */
   public Profile profile() {
     return profile;
   }
 
-  /** The variant that was run. */
   public Variant variant() {
     return variant;
   }
 
-  /** The points in the order of the grid. */
+  /** Returns the parameter combinations that were run, in grid order. */
   public List<Point> points() {
     return List.copyOf(samples.keySet());
   }
 
-  /** Those that fulfil a condition. */
   public List<Point> points(Predicate<Point> which) {
     return samples.keySet().stream().filter(which).toList();
   }
 
-  /** The runs of a point, in the order of their seeds. */
+  /** Returns the point's measurements, one sample per run, in seed order. */
   public List<Sample> samples(Point point) {
     return samples.getOrDefault(point, List.of());
   }
 
-  /** What was measured at a point, in the order in which it came. */
+  /** Returns the measures recorded for the point, in recording order. */
   public Set<Measure> measures(Point point) {
     var found = new LinkedHashSet<Measure>();
     samples(point).forEach(sample -> found.addAll(sample.values().keySet()));
     return found;
   }
 
-  /** A value over all runs of a point. */
+  /** Returns the statistics of a measure over all runs of one point. */
   public SampleStatistics of(Point point, Measure measure) {
     return over(point::equals, measure);
   }
 
-  /** The sum of the means of some points, in which a point that is run often counts once. */
+  /**
+   * Sums the measure's mean at each matching point, so that a point with more runs has no extra
+   * weight.
+   */
   public double sumOfMeans(Predicate<Point> which, Measure measure) {
     return points(which).stream().mapToDouble(point -> of(point, measure).mean()).sum();
   }
 
-  /** A value over all runs of some points. */
+  /** Returns the statistics of a measure over all runs of the matching points. */
   public SampleStatistics over(Predicate<Point> which, Measure measure) {
     return new SampleStatistics(
         samples.entrySet().stream()

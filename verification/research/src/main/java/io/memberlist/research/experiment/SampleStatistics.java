@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Numbers that belong together: mean, percentiles by nearest rank, and a 95 % interval by bootstrap
- * with a fixed seed.
+ * Summary statistics of a set of values. Confidence intervals come from bootstrap resampling with a
+ * fixed seed.
  */
 public final class SampleStatistics {
 
@@ -15,17 +15,16 @@ public final class SampleStatistics {
 
   private final double[] sorted;
 
-  /** Leaves out what is not a number. */
+  /** Creates the statistics of the given values, ignoring NaN. */
   public SampleStatistics(double... values) {
     sorted = Arrays.stream(values).filter(value -> !Double.isNaN(value)).sorted().toArray();
   }
 
-  /** How many. */
   public int size() {
     return sorted.length;
   }
 
-  /** Arithmetic mean; not a number if there are none. */
+  /** Returns the arithmetic mean, or NaN if there are no values. */
   public double mean() {
     return mean(sorted);
   }
@@ -34,34 +33,30 @@ public final class SampleStatistics {
     return Arrays.stream(values).average().orElse(Double.NaN);
   }
 
-  /** The standard error of the mean; 0 for fewer than two values. */
+  /** Returns the standard error of the mean, or 0 for fewer than two values. */
   public double standardError() {
     double mean = mean();
     double squares = Arrays.stream(sorted).map(value -> (value - mean) * (value - mean)).sum();
     return size() < 2 ? 0 : Math.sqrt(squares / (size() - 1) / size());
   }
 
-  /** Sum of all. */
   public double sum() {
     return Arrays.stream(sorted).sum();
   }
 
-  /** The greatest. */
   public double max() {
     return percentile(100);
   }
 
-  /** The smallest. */
   public double min() {
     return sorted.length == 0 ? Double.NaN : sorted[0];
   }
 
-  /** The middle one. */
   public double median() {
     return percentile(50);
   }
 
-  /** Nearest rank; not a number if there are none. */
+  /** Returns the p-th percentile by the nearest-rank method, or NaN if there are no values. */
   public double percentile(double p) {
     return percentile(sorted, p);
   }
@@ -74,12 +69,12 @@ public final class SampleStatistics {
     return ordered[Math.max(0, Math.min(ordered.length, rank) - 1)];
   }
 
-  /** Where the mean is with 95 % confidence. */
+  /** Returns the 95 % confidence interval of the mean. */
   public Interval meanInterval() {
     return interval(SampleStatistics::mean);
   }
 
-  /** Where the median is with 95 % confidence. */
+  /** Returns the 95 % confidence interval of the median. */
   public Interval medianInterval() {
     return interval(
         values -> {

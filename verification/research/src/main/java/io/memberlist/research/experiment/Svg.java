@@ -35,7 +35,7 @@ public final class Svg {
     return new Svg(plot).draw();
   }
 
-  /** Draws several plots as one picture, two in a row. */
+  /** Draws several plots as one picture, two per row. */
   public static String grid(List<Plot> plots) {
     var out = new StringBuilder("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 ");
     out.append(2 * WIDTH).append(' ').append((plots.size() + 1) / 2 * HEIGHT).append("\">\n");

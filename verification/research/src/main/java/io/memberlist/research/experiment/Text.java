@@ -3,14 +3,14 @@ package io.memberlist.research.experiment;
 import java.math.BigDecimal;
 import java.math.MathContext;
 
-/** Numbers for people. */
+/** Formats numbers for reports. */
 final class Text {
 
   private static final MathContext DIGITS = new MathContext(4);
 
   private Text() {}
 
-  /** Four digits at most; whole numbers whole. */
+  /** Formats an integer in full, and other values with at most four significant digits. */
   static String number(double value) {
     if (Double.isNaN(value) || Double.isInfinite(value)) {
       return "–";

@@ -1,23 +1,21 @@
 package io.memberlist.research.experiment;
 
 /**
- * How a gate or goal came out.
+ * The result of checking one measurement against its limit.
  *
- * @param gate what is demanded, in words
- * @param limit the demand
- * @param measured what was found
- * @param outcome whether that is enough
+ * @param gate the description of the check
+ * @param limit the limit, as text
+ * @param measured the measured value, as text
  */
 public record Verdict(String gate, String limit, String measured, Outcome outcome) {
 
-  /** What may come out. */
   public enum Outcome {
     PASS,
-    /** A gate is not met. */
+    /** A mandatory limit is not met, so the experiment fails. */
     FAIL,
-    /** A goal is not met; nothing fails for that. */
+    /** An optional goal is not met; the experiment does not fail. */
     MISSED,
-    /** Told, not judged. */
+    /** The value is only reported and has no limit. */
     INFO
   }
 }

@@ -6,41 +6,40 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Judges measurements against their limits. In the quick profile a limit is met if the 95 %
- * interval reaches it; in the full one, the value itself has to.
+ * Checks measurements against their limits and collects the verdicts. In the quick profile, a
+ * mandatory limit is met if any part of the confidence interval meets it. In the full profile, the
+ * value itself must meet it.
  */
 public final class Verdicts {
 
   private final Profile profile;
   private final List<Verdict> all = new ArrayList<>();
 
-  /** No verdicts yet. */
   public Verdicts(Profile profile) {
     this.profile = profile;
   }
 
-  /** All verdicts so far, in order. */
   public List<Verdict> all() {
     return Collections.unmodifiableList(all);
   }
 
-  /** Gate: a value is at most that. */
+  /** Requires the measured value to be at most {@code limit}. */
   public void atMost(String gate, Estimate measured, double limit) {
     add(gate, "≤ " + Text.number(limit), measured, low(measured) <= limit, Outcome.FAIL);
   }
 
-  /** Gate: a value is at least that. */
+  /** Requires the measured value to be at least {@code limit}. */
   public void atLeast(String gate, Estimate measured, double limit) {
     add(gate, "≥ " + Text.number(limit), measured, high(measured) >= limit, Outcome.FAIL);
   }
 
-  /** Gate: a value is in a range. */
+  /** Requires the measured value to lie in the given range, ends included. */
   public void within(String gate, Estimate measured, double from, double to) {
     boolean met = low(measured) <= to && high(measured) >= from;
     add(gate, Text.number(from) + " … " + Text.number(to), measured, met, Outcome.FAIL);
   }
 
-  /** Gate: an exact value, whatever the profile. */
+  /** Requires the measured value to equal {@code wanted}, in either profile. */
   public void exactly(String gate, double measured, double wanted) {
     add(
         gate,
@@ -50,7 +49,7 @@ public final class Verdicts {
         Outcome.FAIL);
   }
 
-  /** Goal: a value is at most that; missing it fails nothing. */
+  /** Checks an optional upper limit. Exceeding it is reported but does not fail the experiment. */
   public void goal(String goal, Estimate measured, double limit) {
     add(
         "goal: " + goal,
@@ -60,7 +59,7 @@ public final class Verdicts {
         Outcome.MISSED);
   }
 
-  /** Something that is told, not judged. */
+  /** Reports a value without checking it. */
   public void info(String what, String measured) {
     all.add(new Verdict(what, "", measured, Outcome.INFO));
   }

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Who is suspected, declared dead and taken back, from its start on. */
+/** Counts suspicions, declared deaths and rejoins across a cluster. */
 public final class Accusations implements NodeObserver {
 
   private final Set<String> disturbed;
@@ -30,7 +30,10 @@ public final class Accusations implements NodeObserver {
   private long deaths;
   private long revivals;
 
-  /** A wrong one: when it was first heard, and when the last member took it back. */
+  /**
+   * The times of one false death: its first report by a healthy node, and the last rejoin that a
+   * healthy node saw (-1 if none).
+   */
   private static final class Verdict {
     private final long first;
     private long last = -1;
@@ -44,44 +47,47 @@ public final class Accusations implements NodeObserver {
     this.disturbed = disturbed.stream().map(SimNode::name).collect(Collectors.toSet());
   }
 
-  /** Watches a cluster in which these, and no others, are disturbed. */
+  /**
+   * Starts counting. {@code disturbed} lists the nodes that the experiment impairs; all others
+   * count as healthy.
+   */
   public static Accusations of(SimCluster cluster, Collection<SimNode> disturbed) {
     var accusations = new Accusations(disturbed);
     cluster.observe(accusations);
     return accusations;
   }
 
-  /** Probes that ended with a suspicion by the prober itself. */
+  /** Returns how many probes failed and made the prober suspect its target. */
   public long failedProbes() {
     return failedProbes;
   }
 
-  /** Suspect events, all members together. */
+  /** Returns the number of suspect events, summed over all nodes. */
   public long suspicions() {
     return suspicions;
   }
 
-  /** Dead events about undisturbed members, all members together: FP. */
+  /** Returns how often any node declared a healthy member dead (FP in reports). */
   public long falseDeaths() {
     return falseDeaths;
   }
 
-  /** Those of them at undisturbed members: FP−. */
+  /** Returns how often a healthy node declared a healthy member dead (FP− in reports). */
   public long falseDeathsOutside() {
     return falseDeathsOutside;
   }
 
   /**
-   * Accusations of undisturbed members that an undisturbed member believed until its suspicion ran
-   * out, or was told of the end.
+   * Returns the number of distinct false deaths that healthy nodes reported. Each member and
+   * incarnation counts once, however many nodes reported it.
    */
   public long wrongVerdicts() {
     return verdicts.size();
   }
 
   /**
-   * The longest time in seconds from the first Dead event of a wrong verdict until the last
-   * undisturbed member took it back; not a number if there was none.
+   * Returns the longest time, in seconds, from the first report of a false death until the last
+   * healthy node saw the member rejoin. Returns NaN if there was no such rejoin.
    */
   public double slowestClearing() {
     return verdicts.values().stream()
@@ -91,12 +97,12 @@ public final class Accusations implements NodeObserver {
         .orElse(Double.NaN);
   }
 
-  /** Dead events about anybody. */
+  /** Returns how often any node declared another member dead, rightly or not. */
   public long deaths() {
     return deaths;
   }
 
-  /** Members that were taken back after a Dead event. */
+  /** Returns how often any node saw another member join or rejoin. */
   public long revivals() {
     return revivals;
   }
@@ -142,7 +148,10 @@ public final class Accusations implements NodeObserver {
     }
   }
 
-  /** Pairs of running members of which the first does not see the second as Alive. */
+  /**
+   * Counts the pairs of running nodes in which one matches {@code seen} and the other does not list
+   * it as alive.
+   */
   public static long notAlive(SimCluster cluster, Predicate<SimNode> seen) {
     var running = cluster.running();
     long number = 0;

@@ -15,9 +15,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How often each rumour is sent by one life of one member, from its start on. What a ping tells a
- * suspect of its own accusation is not a copy of a rumour: it comes from no queue. An accusation
- * that a member repeats because of a stale announcement (D33) is another rumour.
+ * Counts how often each node sends each rumour (gossip message), separately for each start of the
+ * node.
+ *
+ * <p>A suspect message attached to a ping of that suspect is ignored, because it does not come from
+ * the gossip queue. A dead message that a node repeats after a stale alive message counts as a new
+ * rumour (D33 in {@code docs/dev/protocol.md}).
  */
 public final class Copies implements NetworkObserver {
 
@@ -26,7 +29,10 @@ public final class Copies implements NetworkObserver {
 
   private record Told(int member, String about) {}
 
-  /** The how many-th time a member may repeat an accusation, and since when. */
+  /**
+   * The n-th chance for a node to repeat a dead message, triggered by an alive message at {@code
+   * since}.
+   */
   private record Occasion(int number, long since) {}
 
   private final SimCluster cluster;
@@ -41,19 +47,21 @@ public final class Copies implements NetworkObserver {
     intervalNanos = cluster.node(0).config().probeInterval().toNanos();
   }
 
-  /** Counts from now on. */
   public static Copies of(SimCluster cluster) {
     var copies = new Copies(cluster);
     cluster.observe(copies);
     return copies;
   }
 
-  /** The most that one life of a member has sent of one rumour. */
+  /** Returns the most copies of one rumour that a node sent without restarting. */
   public int most() {
     return sent.values().stream().mapToInt(Integer::intValue).max().orElse(0);
   }
 
-  /** Number of rumours, each counted once for every life of a member that has sent it. */
+  /**
+   * Returns the number of distinct rumours, counted separately for each sender and each of its
+   * starts.
+   */
   public int rumours() {
     return sent.size();
   }
@@ -83,7 +91,10 @@ public final class Copies implements NetworkObserver {
     }
   }
 
-  /** A member repeats an accusation once in an interval at most. */
+  /**
+   * Starts a new occasion unless the last one began less than a probe interval ago. A node repeats
+   * a dead message at most once per interval.
+   */
   private Occasion occasion(@Nullable Occasion last, long now) {
     if (last == null) {
       return new Occasion(1, now);

@@ -14,13 +14,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How a failure is noticed: first probe, first suspicion, first and last verdict. */
+/** Records when failed nodes are first pinged, first suspected, and declared dead. */
 public final class Detection implements NodeObserver, NetworkObserver {
 
   private static final String EXPIRED = "Suspicion of ";
   private static final String CONFIRMATIONS = "confirmations: ";
 
-  /** What happened to one that failed, in nanoseconds of virtual time; -1: not yet. */
+  /**
+   * The detection progress for one failed node. Times are virtual nanoseconds, or -1 until the
+   * event happens.
+   */
   private static final class Failed {
     private long probed = -1;
     private long suspected = -1;
@@ -49,7 +52,7 @@ public final class Detection implements NodeObserver, NetworkObserver {
     }
   }
 
-  /** Watches what all others do about nodes that fail now. */
+  /** Starts observing. Call it at the moment when the victims fail. */
   public static Detection of(SimCluster cluster, List<SimNode> victims) {
     var detection = new Detection(victims, cluster.running().size() - victims.size());
     cluster.observe((NodeObserver) detection);
@@ -57,43 +60,45 @@ public final class Detection implements NodeObserver, NetworkObserver {
     return detection;
   }
 
-  /** Whether every survivor has declared every victim dead. */
+  /** Returns whether every survivor has declared every victim dead. */
   public boolean complete() {
     return missing == 0;
   }
 
-  /** Verdicts that have not come. */
+  /**
+   * Returns how many death declarations are outstanding; each survivor should make one per victim.
+   */
   public int missing() {
     return missing;
   }
 
-  /** When somebody first pinged a victim; -1 if nobody has. */
+  /** Returns when the victim was first pinged, or -1 if it has not been. */
   public long probed(SimNode victim) {
     return of(victim).probed;
   }
 
-  /** When somebody first suspected it. */
+  /** Returns when the victim was first suspected, or -1 if it has not been. */
   public long suspected(SimNode victim) {
     return of(victim).suspected;
   }
 
-  /** When the first survivor declared it dead. */
+  /** Returns when the victim was first declared dead, or -1 if it has not been. */
   public long first(SimNode victim) {
     return of(victim).first;
   }
 
-  /** When the last survivor did; -1 if one has not. */
+  /** Returns when the last survivor declared the victim dead, or -1 until all have. */
   public long last(SimNode victim) {
     var failed = of(victim);
     return failed.verdicts == survivors ? failed.last : -1;
   }
 
-  /** When the last survivor that has done so did; -1 if none has. */
+  /** Returns when the victim was most recently declared dead, or -1 if never. */
   public long lastSoFar(SimNode victim) {
     return of(victim).last;
   }
 
-  /** Confirmations of the suspicions that ran out, on average. */
+  /** Returns the mean number of confirmations that a suspicion had when it expired. */
   public double confirmations() {
     int expired = victims.stream().mapToInt(victim -> of(victim).expired).sum();
     int all = victims.stream().mapToInt(victim -> of(victim).confirmations).sum();

@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Set;
 
-/** How busy one node is with streams that others open to it. */
+/** Measures the peak load of incoming stream requests on one node. */
 public final class Exchanging implements NetworkObserver {
 
   private static final long SECOND = 1_000_000_000;
@@ -22,19 +22,18 @@ public final class Exchanging implements NetworkObserver {
     this.node = node;
   }
 
-  /** Watches from now on. */
   public static Exchanging of(SimCluster cluster, SimNode node) {
     var exchanging = new Exchanging(node.number());
     cluster.observe(exchanging);
     return exchanging;
   }
 
-  /** Most requests within one second. */
+  /** Returns the most requests received within one second. */
   public int peakPerSecond() {
     return peakPerSecond;
   }
 
-  /** Most peers that waited for an answer at the same time. */
+  /** Returns the most peers that were waiting for a response at once. */
   public int peakOpen() {
     return peakOpen;
   }

@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** How many members some nodes see, looked at every second. */
+/** Samples the size of the observed nodes' member lists once a second. */
 public final class MemberCounts {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -26,13 +26,13 @@ public final class MemberCounts {
     this.observers = observers;
   }
 
-  /** The views of all nodes but some. */
+  /** Creates a sampler for all nodes except those in {@code without}. */
   public static MemberCounts of(SimCluster cluster, Collection<SimNode> without) {
     return new MemberCounts(
         cluster, cluster.nodes().stream().filter(node -> !without.contains(node)).toList());
   }
 
-  /** Lets time pass and looks. */
+  /** Runs the cluster for the given time, sampling once a second. */
   public void run(Duration time) {
     long end = cluster.clock().now() + time.toNanos();
     while (cluster.clock().now() < end) {
@@ -54,22 +54,25 @@ public final class MemberCounts {
     }
   }
 
-  /** The smallest view there was. */
+  /** Returns the smallest member count that any node reported. */
   public int least() {
     return least;
   }
 
-  /** Number of different sizes of views. */
+  /** Returns how many different member counts were reported. */
   public int distinct() {
     return sizes.size();
   }
 
-  /** Share of the time in which all views had the same size. */
+  /** Returns the fraction of the time in which all nodes reported the same count. */
   public double agreement() {
     return agreed.stream().filter(size -> size >= 0).count() / (double) seconds;
   }
 
-  /** Whether all had one and the same size for so many seconds at the end. */
+  /**
+   * Returns whether all nodes reported the same, unchanging count during the final {@code
+   * lastSeconds}.
+   */
   public boolean stable(int lastSeconds) {
     var last = new HashSet<>(agreed.subList(Math.max(0, seconds - lastSeconds), seconds));
     return last.size() == 1 && !last.contains(-1);

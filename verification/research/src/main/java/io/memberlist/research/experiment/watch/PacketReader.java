@@ -8,7 +8,7 @@ import io.memberlist.internal.wire.Message;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
-/** Opens packets of nodes without label, encryption and compression. */
+/** Decodes packets that have no label, encryption or compression. */
 final class PacketReader {
 
   private static final int ACK = 2;
@@ -28,13 +28,13 @@ final class PacketReader {
     return buffer[0] == CRC ? CRC_LENGTH : 0;
   }
 
-  /** False for a ping, ack or the like that has nothing with it. */
+  /** Returns false if the packet is a single ping, indirect ping, ack or nack. */
   static boolean mayContainGossip(byte[] buffer) {
     int type = buffer[start(buffer)];
     return type > ACK && type != NACK;
   }
 
-  /** Tells the type of each message in a packet, without looking at the messages. */
+  /** Passes the type of each message in a packet to {@code each}, without decoding the messages. */
   static void types(byte[] buffer, IntConsumer each) {
     int at = start(buffer);
     if (buffer[at] != COMPOUND) {
@@ -50,7 +50,7 @@ final class PacketReader {
     }
   }
 
-  /** Hands over what is in a packet, in order. */
+  /** Decodes a packet and passes its messages to the consumer, in order. */
   void read(byte[] buffer, int length, Consumer<Message> consumer) {
     decoder.decode(
         buffer,

@@ -7,7 +7,7 @@ import io.memberlist.simulator.network.NetworkObserver;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The longest time between two pings of the same target by the same member. */
+/** Measures the longest gap between consecutive pings from one node to the same target. */
 public final class ProbeGaps implements NetworkObserver {
 
   private record Pair(int from, NodeAddress to) {}
@@ -16,14 +16,14 @@ public final class ProbeGaps implements NetworkObserver {
   private final Map<Pair, Long> last = new HashMap<>();
   private long worst;
 
-  /** Watches a healthy cluster: all its pings are direct probes. */
+  /** Starts observing. The cluster must be healthy, so that every ping is a direct probe. */
   public static ProbeGaps of(SimCluster cluster) {
     var gaps = new ProbeGaps();
     cluster.observe(gaps);
     return gaps;
   }
 
-  /** In nanoseconds. */
+  /** Returns the longest gap in nanoseconds. */
   public long worst() {
     return worst;
   }

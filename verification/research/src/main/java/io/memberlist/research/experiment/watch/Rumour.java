@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** How one rumour reaches everybody, looked at every 10 ms, and how many copies that takes. */
+/** Measures how fast one gossip message reaches all nodes, and how many copies are sent. */
 public final class Rumour implements NetworkObserver {
 
   private static final Duration STEP = Duration.ofMillis(10);
@@ -38,7 +38,7 @@ public final class Rumour implements NetworkObserver {
     sent = new int[cluster.size()];
   }
 
-  /** An alive message about a node with at least that incarnation, from now on. */
+  /** Starts tracking the alive messages about a node that have at least the given incarnation. */
   public static Rumour alive(SimCluster cluster, SimNode about, int incarnation) {
     var rumour =
         new Rumour(
@@ -51,12 +51,12 @@ public final class Rumour implements NetworkObserver {
     return rumour;
   }
 
-  /** Any rumour that starts now; its copies are not counted. */
+  /** Starts timing a rumour without counting its copies. */
   public static Rumour uncounted(SimCluster cluster) {
     return new Rumour(cluster, message -> false);
   }
 
-  /** A message of the application of that length, from now on. */
+  /** Starts tracking the user messages with the given payload length. */
   public static Rumour user(SimCluster cluster, int length) {
     var rumour =
         new Rumour(
@@ -65,7 +65,10 @@ public final class Rumour implements NetworkObserver {
     return rumour;
   }
 
-  /** Lets time pass until all running nodes hold it, or the limit has passed. */
+  /**
+   * Runs the cluster until every running node has the rumour, as tested by {@code holds} every 10
+   * ms, or until the limit has passed.
+   */
   public void spread(Predicate<SimNode> holds, Duration limit) {
     look(holds);
     while (!left.isEmpty() && cluster.clock().now() - start < limit.toNanos()) {
@@ -86,28 +89,29 @@ public final class Rumour implements NetworkObserver {
         });
   }
 
-  /** Whether everybody holds it. */
+  /** Returns whether the rumour has reached every running node. */
   public boolean complete() {
     return left.isEmpty();
   }
 
-  /** Seconds until that share of the nodes, in percent, held it; not a number if they do not. */
+  /**
+   * Returns the seconds until the given percentage of nodes had the rumour, or NaN if it reached
+   * fewer. Nodes that have stopped count as reached.
+   */
   public double time(double percent) {
     int wanted = (int) Math.ceil(percent / 100 * holders);
     return wanted > reached.size() ? Double.NaN : reached.get(wanted - 1);
   }
 
-  /** Copies the busiest node has sent. */
+  /** Returns the most copies that any one node sent. */
   public int mostSent() {
     return Arrays.stream(sent).max().orElse(0);
   }
 
-  /** Copies sent, per node. */
   public double sentPerNode() {
     return (double) Arrays.stream(sent).sum() / holders;
   }
 
-  /** Copies received, per node. */
   public double receivedPerNode() {
     return (double) received / holders;
   }

@@ -10,7 +10,7 @@ import io.memberlist.simulator.node.SimNode;
 import java.util.HashMap;
 import java.util.Map;
 
-/** When members are suspected, and how long until they are declared dead; from its start on. */
+/** Records when members are suspected, and how long it takes until they are declared dead. */
 public final class SuspectedTimes implements NodeObserver {
 
   private final Map<String, Map<String, Long>> suspected = new HashMap<>();
@@ -22,19 +22,24 @@ public final class SuspectedTimes implements NodeObserver {
     this.start = start;
   }
 
-  /** Watches a cluster. */
   public static SuspectedTimes of(SimCluster cluster) {
     var times = new SuspectedTimes(cluster.clock().now());
     cluster.observe(times);
     return times;
   }
 
-  /** Seconds until the last Suspect event of all members; not a number if there was none. */
+  /**
+   * Returns the seconds from the start of observation to the latest suspect event, or NaN if there
+   * was none.
+   */
   public double last() {
     return last;
   }
 
-  /** Seconds from Suspect to Dead, the longest of all pairs of observer and suspect; 0 if none. */
+  /**
+   * Returns the longest time, in seconds, that a node suspected a member before declaring it dead,
+   * or 0 if none did.
+   */
   public double longest() {
     return longest;
   }

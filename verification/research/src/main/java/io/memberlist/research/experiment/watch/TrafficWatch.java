@@ -6,12 +6,12 @@ import io.memberlist.simulator.network.NetworkObserver;
 import java.util.Arrays;
 
 /**
- * What nodes send and receive from its start on: packets and their bytes without the headers of UDP
- * and IP, bytes of streams, per node and, if wanted, per second.
+ * Measures the packets and stream bytes that nodes send and receive. Byte counts exclude UDP and IP
+ * headers, except in the per-second samples.
  */
 public final class TrafficWatch implements NetworkObserver {
 
-  /** Headers of UDP and IPv4. */
+  /** The combined size of the UDP and IPv4 headers, in bytes. */
   public static final int HEADERS = 28;
 
   private static final int TYPES = 16;
@@ -38,12 +38,13 @@ public final class TrafficWatch implements NetworkObserver {
     receivedPerSecond = new int[seconds][cluster.size()];
   }
 
-  /** Measures from now on. */
   public static TrafficWatch of(SimCluster cluster) {
     return perSecond(cluster, 0);
   }
 
-  /** Measures from now on, with samples for so many seconds. */
+  /**
+   * Starts measuring, and also keeps per-second byte counts for the first {@code seconds} seconds.
+   */
   public static TrafficWatch perSecond(SimCluster cluster, int seconds) {
     var traffic = new TrafficWatch(cluster, seconds);
     cluster.observe(traffic);
@@ -54,52 +55,51 @@ public final class TrafficWatch implements NetworkObserver {
     return (double) amount / cluster.size() / ((cluster.clock().now() - start) / 1e9);
   }
 
-  /** Packets sent per node and second. */
+  /** Returns the packets sent per node per second. */
   public double messages() {
     return perNodeAndSecond(Arrays.stream(sentPackets).sum());
   }
 
-  /** Packets received per node and second. */
+  /** Returns the packets received per node per second. */
   public double received() {
     return perNodeAndSecond(receivedPackets);
   }
 
-  /** Bytes of packets sent per node and second. */
+  /** Returns the packet bytes sent per node per second. */
   public double bytes() {
     return perNodeAndSecond(Arrays.stream(sentBytes).sum());
   }
 
-  /** Bytes of packets received per node and second. */
+  /** Returns the packet bytes received per node per second. */
   public double bytesReceived() {
     return perNodeAndSecond(receivedBytes);
   }
 
-  /** Bytes of streams per node and second, both directions counted at both ends. */
+  /** Returns the stream bytes sent plus received, per node per second. */
   public double streamBytes() {
     return perNodeAndSecond(2 * streamBytes);
   }
 
-  /** All packets sent. */
+  /** Returns the total number of packets sent. */
   public long totalMessages() {
     return Arrays.stream(sentPackets).sum();
   }
 
-  /** Bytes of all packets sent. */
   public long totalBytes() {
     return Arrays.stream(sentBytes).sum();
   }
 
-  /** Longest packet in bytes. */
+  /** Returns the size of the largest packet sent, in bytes. */
   public int largest() {
     return largest;
   }
 
-  /** Messages of a type sent per node and second. */
+  /** Returns the messages of the given type sent per node per second. */
   public double ofType(int type) {
     return perNodeAndSecond(types[type]);
   }
 
-  /** Standard deviation of the packets sent over the nodes, as a share of their mean. */
+  /** Returns the standard deviation of the nodes' sent packet counts, divided by their mean. */
   public double deviation() {
     double mean = Arrays.stream(sentPackets).average().orElse(0);
     double squares =
@@ -107,12 +107,14 @@ public final class TrafficWatch implements NetworkObserver {
     return Math.sqrt(squares / sentPackets.length) / mean;
   }
 
-  /** Bytes sent by the running nodes in each of the first seconds, headers included. */
+  /** Returns the packet bytes sent, including headers, as one value per running node per second. */
   public double[] sentSamples(int seconds) {
     return samples(sentPerSecond, seconds);
   }
 
-  /** Bytes received by the running nodes in each of the first seconds, headers included. */
+  /**
+   * Returns the packet bytes received, including headers, as one value per running node per second.
+   */
   public double[] receivedSamples(int seconds) {
     return samples(receivedPerSecond, seconds);
   }

@@ -11,7 +11,10 @@ import io.memberlist.simulator.node.StepObserver;
 import java.util.HashSet;
 import java.util.Set;
 
-/** When an accused member hears of it, and when its answer has come to everybody. */
+/**
+ * Measures how long a member that is wrongly suspected or declared dead takes to refute that, and
+ * how long the refutation takes to reach all nodes.
+ */
 public final class Withdrawal implements StepObserver {
 
   private final SimNode accused;
@@ -31,24 +34,24 @@ public final class Withdrawal implements StepObserver {
     waiting = new HashSet<>(cluster.running());
   }
 
-  /** An accusation that is made now. */
+  /** Starts observing. Call it just before the member is accused. */
   public static Withdrawal of(SimCluster cluster, SimNode accused) {
     var withdrawal = new Withdrawal(cluster, accused);
     cluster.observe(withdrawal);
     return withdrawal;
   }
 
-  /** Whether everybody holds it Alive with a higher incarnation. */
+  /** Returns whether every node lists the accused member as alive with a higher incarnation. */
   public boolean complete() {
     return waiting.isEmpty();
   }
 
-  /** Seconds until the accused raised its incarnation; not a number if it has not. */
+  /** Returns the seconds until the accused member raised its incarnation, or NaN if it has not. */
   public double told() {
     return seconds(told);
   }
 
-  /** Seconds until {@link #complete}; not a number before. */
+  /** Returns the seconds until all nodes had the refutation, or NaN if some still lack it. */
   public double cleared() {
     return seconds(cleared);
   }
@@ -57,17 +60,17 @@ public final class Withdrawal implements StepObserver {
     return moment < 0 ? Double.NaN : Clusters.seconds(start, moment);
   }
 
-  /** Real probes of the accused that ended with a suspicion meanwhile. */
+  /** Returns how many probes of the accused member failed during the observation. */
   public int failedProbes() {
     return failedProbes;
   }
 
-  /** How many members suspected it. */
+  /** Returns how often a node began to suspect the accused member. */
   public int suspicions() {
     return suspicions;
   }
 
-  /** How many members declared it dead. */
+  /** Returns how often a node declared the accused member dead. */
   public int deaths() {
     return deaths;
   }

@@ -1,6 +1,6 @@
 /**
- * Observers that measure: when a failure is noticed, what traffic costs, who is wrongly declared
- * dead. They change nothing.
+ * Observers that measure failure detection, traffic and false deaths in a simulated cluster without
+ * affecting it.
  */
 @NullMarked
 package io.memberlist.research.experiment.watch;
