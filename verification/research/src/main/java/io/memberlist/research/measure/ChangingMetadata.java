@@ -3,7 +3,7 @@ package io.memberlist.research.measure;
 import io.memberlist.Delegate;
 import java.nio.ByteBuffer;
 
-/** Metadata that are different each time they are asked for. */
+/** A delegate that returns different node metadata on every call. */
 final class ChangingMetadata implements Delegate {
 
   private long asked;

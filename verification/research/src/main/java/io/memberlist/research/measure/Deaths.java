@@ -5,7 +5,7 @@ import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.simulator.node.NodeObserver;
 import io.memberlist.simulator.node.SimNode;
 
-/** Counts how often somebody is told of a death. */
+/** Counts the events that report a member as dead, across all nodes. */
 final class Deaths implements NodeObserver {
 
   private long count;

@@ -13,14 +13,14 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * What the additions of §21.1 gain: each method runs one cluster from a seed, with all of them on
- * or all off.
+ * Measures the benefit of the protocol improvements ({@code docs/dev/protocol.md} §21.1). Each
+ * method simulates one cluster with the given random seed.
  *
- * @param improved whether they are on
+ * @param improved whether the improvements are enabled
  */
 public record Gains(boolean improved) {
 
-  /** What did not come about in this time never does. */
+  /** The longest wait for an outcome. A result this long means that the wait timed out. */
   public static final Duration LIMIT = Duration.ofMinutes(10);
 
   private static final Duration CALM = Duration.ofSeconds(5);
@@ -33,10 +33,10 @@ public record Gains(boolean improved) {
   }
 
   /**
-   * From the first of {@code nodes - 1} joins through one seed until all know all.
+   * Returns how long a new cluster takes to converge when all nodes join through the first one. If
+   * it never converges, returns {@code within} plus {@link #LIMIT}.
    *
-   * @param within the joins are uniform in this time
-   * @return {@link #LIMIT} if that does not happen
+   * @param within the period over which the joins are randomly spread; it counts towards the result
    */
   public Duration bootstrap(
       long seed, int nodes, Supplier<Config.Builder> preset, Duration within) {
@@ -60,13 +60,14 @@ public record Gains(boolean improved) {
   }
 
   /**
-   * From the end of a cut through the middle until all know all.
+   * The recovery from a network partition.
    *
-   * @param most refutations of one member since the end of the cut
+   * @param took the time from the end of the partition until the cluster converged
+   * @param most the most refutations by one member after the partition ended
    */
   public record Healing(Duration took, long most) {}
 
-  /** Cuts a warm cluster in two halves, for as long as said. */
+  /** Splits a converged cluster in half for the given time, then measures its recovery. */
   public Healing heal(long seed, int nodes, Duration cut) {
     var cluster = cluster(seed, nodes).warm();
     cluster.run(CALM);
@@ -90,7 +91,7 @@ public record Gains(boolean improved) {
     return node.count(Metric.REFUTATIONS);
   }
 
-  /** From the end of a process until every other node has it as dead. */
+  /** Kills a process and returns the time until all other nodes list it as dead. */
   public Duration crash(long seed, int nodes) {
     return crash(cluster(seed, nodes).warm());
   }
@@ -101,7 +102,10 @@ public record Gains(boolean improved) {
     return await(cluster, () -> dead(cluster, victim));
   }
 
-  /** As {@link #crash}, of a machine that vanishes: nobody refuses anything. */
+  /**
+   * Like {@link #crash}, but powers the machine off, so connections time out instead of being
+   * refused.
+   */
   public Duration powerOff(long seed, int nodes) {
     return powerOff(cluster(seed, nodes).warm());
   }
@@ -112,7 +116,7 @@ public record Gains(boolean improved) {
     return await(cluster, () -> dead(cluster, victim));
   }
 
-  /** From the call of {@code leave} until no other node counts the caller as a member. */
+  /** Returns the time from a call of {@code leave} until no node lists the caller as a member. */
   public Duration leave(long seed, int nodes) {
     var cluster = cluster(seed, nodes).warm();
     victim(cluster).leave();
@@ -120,7 +124,10 @@ public record Gains(boolean improved) {
         cluster, () -> cluster.nodes().stream().allMatch(node -> node.state().members() < nodes));
   }
 
-  /** As {@link #crash}, the second of a cluster of four: two are left that may notice it. */
+  /**
+   * Powers off two of four nodes in turn, and returns how long the remaining two take to declare
+   * the second one dead.
+   */
   public Duration secondCrash(long seed) {
     return secondCrash(cluster(seed, 4).warm());
   }
@@ -136,8 +143,8 @@ public record Gains(boolean improved) {
   }
 
   /**
-   * Members that live and were declared dead by some other, in a cluster whose packets get lost and
-   * whose machines refuse all streams, as a firewall does that says so.
+   * Returns how often a node declares a running member dead when packets are lost and, as with a
+   * rejecting firewall, all TCP connections are refused.
    */
   public long wronglyDead(long seed, int nodes, double loss, Duration time) {
     var link = LinkConditions.DEFAULT.withLoss(loss).withStreams(1, 0);

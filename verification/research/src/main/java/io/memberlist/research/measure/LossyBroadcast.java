@@ -12,18 +12,20 @@ import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message to a whole cluster, by {@link ClusterBroadcast}, while packets get lost.
+ * The result of sending one {@link ClusterBroadcast} message under packet loss.
  *
- * @param reached members other than the sender that got it
- * @param members of them
- * @param last until the last of them got it
+ * @param reached how many members received it, excluding the sender
+ * @param members the number of members, excluding the sender
+ * @param last the time until the last delivery
  */
 public record LossyBroadcast(int reached, int members, Duration last) {
 
   private static final Duration CALM = Duration.ofSeconds(1);
   private static final Duration TIME = Duration.ofSeconds(20);
 
-  /** Publishes at a warm member and waits until nobody sends the message on any more. */
+  /**
+   * Publishes a message in a converged cluster and simulates 20 s, enough for its gossip to end.
+   */
   public static LossyBroadcast run(long seed, int nodes, double loss) {
     var members = new ArrayList<Member>(nodes);
     for (int i = 0; i < nodes; i++) {
@@ -47,7 +49,7 @@ public record LossyBroadcast(int reached, int members, Duration last) {
         reached, members.size(), Duration.ofNanos(Math.max(0, last - CALM.toNanos())));
   }
 
-  /** Whether it reached all. */
+  /** Returns whether every member received the message. */
   public boolean complete() {
     return reached == members;
   }
@@ -79,7 +81,7 @@ public record LossyBroadcast(int reached, int members, Duration last) {
     }
   }
 
-  /** Short messages only, which are gossiped. */
+  /** A cluster stub that supports only messages short enough to be gossiped. */
   private record Short(int numNodes) implements ClusterBroadcast.Cluster {
     @Override
     public void sendReliable(byte[] message) {

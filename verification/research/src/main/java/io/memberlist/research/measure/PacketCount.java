@@ -2,7 +2,6 @@ package io.memberlist.research.measure;
 
 import io.memberlist.simulator.network.NetworkObserver;
 
-/** Counts what is delivered. */
 final class PacketCount implements NetworkObserver {
 
   private long packets;

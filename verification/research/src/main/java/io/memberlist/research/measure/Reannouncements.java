@@ -4,7 +4,7 @@ import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.node.SimNode;
 import java.time.Duration;
 
-/** Lets a node announce itself anew every five seconds, the nodes one after the other. */
+/** Makes a node announce its metadata every five seconds, staggered across the cluster. */
 final class Reannouncements {
 
   private static final Duration PERIOD = Duration.ofSeconds(5);

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /**
- * Times of many runs.
+ * The durations measured in several runs.
  *
- * @param sorted ascending, not empty
+ * @param sorted the durations in ascending order; not empty
  */
 public record SortedTimes(List<Duration> sorted) {
 
-  /** Runs once for each seed from 1 on. */
+  /** Calls {@code run} with each seed from 1 to {@code runs} and collects the durations. */
   public static SortedTimes of(int runs, LongFunction<Duration> run) {
     var times = new ArrayList<Duration>(runs);
     for (long seed = 1; seed <= runs; seed++) {
@@ -22,17 +22,15 @@ public record SortedTimes(List<Duration> sorted) {
     return new SortedTimes(List.copyOf(times));
   }
 
-  /** Half of the runs took no longer. */
   public Duration median() {
     return sorted.get((sorted.size() - 1) / 2);
   }
 
-  /** The slowest run. */
   public Duration max() {
     return sorted.get(sorted.size() - 1);
   }
 
-  /** Number of runs that took longer. */
+  /** Returns how many runs took longer than the limit. */
   public long above(Duration limit) {
     return sorted.stream().filter(time -> time.compareTo(limit) > 0).count();
   }

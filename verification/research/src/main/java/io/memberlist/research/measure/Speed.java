@@ -5,20 +5,20 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
 /**
- * Speed of a warm cluster, through the real encoder and decoder.
+ * The simulator's speed for a converged cluster, including real packet encoding and decoding.
  *
- * @param nodes size of the cluster
- * @param packets delivered
- * @param bytes of their payload
- * @param cpuNanos processor time of the thread
- * @param simulated virtual time
+ * @param nodes the cluster size
+ * @param packets the number of packets delivered
+ * @param bytes their total payload size
+ * @param cpuNanos the CPU time of the simulating thread
+ * @param simulated the virtual time that passed
  */
 public record Speed(int nodes, long packets, long bytes, long cpuNanos, Duration simulated) {
 
   private static final Duration CALM = Duration.ofSeconds(10);
 
   /**
-   * Measures an idle cluster, pings and acks only, after a warm-up of the same length.
+   * Measures an idle cluster, which sends only pings and acks, after a warm-up of the same length.
    *
    * @param compress whether compression is tried for each packet
    */
@@ -62,17 +62,17 @@ public record Speed(int nodes, long packets, long bytes, long cpuNanos, Duration
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }
 
-  /** Delivered packets per second and core. */
+  /** Returns the packets delivered per second of CPU time. */
   public double packetsPerSecond() {
     return packets * 1e9 / Math.max(1, cpuNanos);
   }
 
-  /** Mean size of a packet's payload in bytes. */
+  /** Returns the mean payload size in bytes. */
   public double meanBytes() {
     return (double) bytes / Math.max(1, packets);
   }
 
-  /** How many seconds of virtual time a second of one core simulates. */
+  /** Returns the virtual seconds simulated per second of CPU time. */
   public double timesRealTime() {
     return (double) simulated.toNanos() / Math.max(1, cpuNanos);
   }

@@ -1,5 +1,6 @@
 /**
- * How fast and how large simulations are.
+ * Standalone measurements of the simulator's speed, the protocol improvements, failure detection
+ * settings and broadcasts under packet loss.
  *
  * <p>Start at {@link io.memberlist.research.measure.Speed}.
  */
