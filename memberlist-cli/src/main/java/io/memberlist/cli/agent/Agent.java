@@ -17,17 +17,17 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One node and, if wanted, its faulty transport. */
+/** The node that the {@code agent} command runs, with a transport that can inject faults. */
 final class Agent {
 
   private static final Duration GOODBYE = Duration.ofSeconds(5);
   private static final long LINGER_MILLIS = 1000;
 
   /**
-   * What can go wrong on purpose.
+   * The options for injecting faults and tracing traffic.
    *
    * @param faults whether traffic can be dropped and delayed
-   * @param trace whether traffic is shown; implies the other
+   * @param trace whether traffic is printed as events; implies {@code faults}
    */
   record Trouble(boolean faults, boolean trace) {}
 
@@ -39,9 +39,9 @@ final class Agent {
   private volatile @Nullable Transport transport;
 
   /**
-   * A node that has not started.
+   * Creates the node without starting it.
    *
-   * @throws io.memberlist.ConfigException for a configuration that is impossible
+   * @throws io.memberlist.ConfigException if the configuration is invalid
    */
   Agent(Config.Builder builder, Events events, Trouble trouble) {
     this.events = events;
@@ -112,7 +112,7 @@ final class Agent {
     return memberlist;
   }
 
-  /** Rules for dropping and delaying. */
+  /** Returns the rules for dropping and delaying traffic, or throws if faults are not enabled. */
   Faults faults() {
     if (!trouble.faults() && !trouble.trace()) {
       throw new IllegalStateException("the agent was started without --faults");
@@ -120,7 +120,7 @@ final class Agent {
     return faults;
   }
 
-  /** Writes a packet to the node's socket, past encoding and faults. */
+  /** Writes a packet to the node's socket as it is, bypassing encoding and injected faults. */
   void raw(byte[] packet, Address to) throws IOException {
     var current = transport;
     if (current instanceof FaultyTransport faulty) {
@@ -131,8 +131,8 @@ final class Agent {
   }
 
   /**
-   * Leaves, stays a moment for the others' sake, and shuts down. Whoever closes the agent meanwhile
-   * waits for the end of it.
+   * Leaves the cluster, waits a second for that news to spread if there are other members, and
+   * shuts down. A concurrent {@link #close} waits for this method.
    */
   synchronized void goodbye() {
     if (closed) {
@@ -153,7 +153,7 @@ final class Agent {
     close();
   }
 
-  /** Shuts down without a goodbye. */
+  /** Shuts the node down without announcing that it leaves. */
   synchronized void close() {
     if (!closed) {
       closed = true;

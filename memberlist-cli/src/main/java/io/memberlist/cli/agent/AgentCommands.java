@@ -13,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands of an agent: each line is one, each gets one reply; none of them ends the agent but
- * {@code exit}.
+ * Executes the JSON commands of an agent. Each line is one command and gets one reply. Only {@code
+ * exit} ends the process.
  */
 final class AgentCommands {
 
@@ -30,8 +30,8 @@ final class AgentCommands {
     this.events = events;
   }
 
-  /** Executes one line; false if the agent is to end. */
-  @SuppressWarnings("CatchingUnchecked") // whatever is wrong with one command, the next may come
+  /** Executes the command on one line, and returns false if the agent should exit. */
+  @SuppressWarnings("CatchingUnchecked") // A failed command must not end the agent.
   boolean execute(String line) {
     if (line.isBlank()) {
       return true;
@@ -57,7 +57,7 @@ final class AgentCommands {
     return !name.equals("exit");
   }
 
-  /** Groups of commands; each knows some names and leaves the others to the next. */
+  /** Offers the command to each group of commands in turn, until one knows its name. */
   private void run(Arguments arguments, Json reply) throws IOException {
     var name = arguments.text("cmd");
     boolean known =
@@ -235,7 +235,7 @@ final class AgentCommands {
     return true;
   }
 
-  /** Of one side, or of all. */
+  /** Stops dropping an address's traffic on the given side, or on all sides if none is given. */
   private void restore(Arguments arguments) {
     var faults = agent.faults();
     var side = arguments.text("side");

@@ -7,7 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names and addresses for people's eyes: what came from the network cannot control the terminal.
+ * Formats names and addresses as human-readable text. It escapes text from the network, so that
+ * such text cannot control the terminal.
  */
 public final class AgentText {
 
@@ -15,20 +16,20 @@ public final class AgentText {
 
   private AgentText() {}
 
-  /** The text with control characters escaped. */
+  /** Returns the text with control characters escaped. */
   public static String plain(String text) {
-    // The escaping shortens long text, which a decoded packet must not lose.
+    // Escapes piece by piece, because UntrustedText would truncate a long decoded packet.
     return PIECE
         .matcher(text)
         .replaceAll(piece -> Matcher.quoteReplacement(UntrustedText.escape(piece.group())));
   }
 
-  /** {@code host:port}, IPv6 in brackets. */
+  /** Returns the node's address as {@code host:port}, with an IPv6 host in brackets. */
   public static String address(Node node) {
     return node.addressText();
   }
 
-  /** Name and address. */
+  /** Returns the node's escaped name and its address. */
   public static String of(Node node) {
     return plain(node.name()) + "  " + address(node);
   }
