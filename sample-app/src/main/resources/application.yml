@@ -42,8 +42,8 @@ spring.config.activate.on-profile: dev
 
 memberlist:
   preset: local
-  # The local preset gossips each change only twice, so a member occasionally misses a failure and
-  # has to detect it alone.
+  # With five members, the local preset gossips each change only twice, so a member occasionally
+  # misses a failure and has to detect it alone.
   retransmit-mult: 4
 
 ---

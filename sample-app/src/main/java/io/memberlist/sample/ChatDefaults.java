@@ -28,7 +28,8 @@ final class ChatDefaults {
       return Map.of(ENABLED, true);
     }
     boolean loopback = text(binder, "memberlist.bind-addr").matches("127(\\.\\d+){3}");
-    // Set false explicitly, because the sample's AOT build has the cross-instance chat enabled.
+    // The explicit false is for the sample's AOT build, which has the chat across instances enabled
+    // and would otherwise refuse to start without a key.
     return loopback && !binder.bind(TRUSTED, Boolean.class).isBound()
         ? Map.of(ENABLED, true, TRUSTED, true)
         : Map.of(ENABLED, false);

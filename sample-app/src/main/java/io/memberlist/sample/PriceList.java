@@ -6,8 +6,9 @@ import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 
 /**
- * Caches prices locally, with no cluster code. The property {@code memberlist.cache-eviction},
- * which {@link DemoDefaults} sets, sends each eviction to the other instances.
+ * Caches prices locally, with no cluster code. The property {@code
+ * memberlist.cache-eviction.enabled}, which {@link DemoDefaults} sets, sends each eviction to the
+ * other instances.
  */
 public class PriceList {
 

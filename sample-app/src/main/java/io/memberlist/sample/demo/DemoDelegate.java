@@ -40,7 +40,7 @@ final class DemoDelegate implements Delegate {
 
   @Override
   public void beforeStart() {
-    // This opens the event channel. Spring calls it only on beans, so it is called by hand here.
+    // Open the event channel by hand, because this ClusterEvents is not a Spring bean.
     events.afterSingletonsInstantiated();
   }
 }

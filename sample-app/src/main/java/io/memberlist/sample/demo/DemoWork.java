@@ -20,8 +20,8 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Runs the scheduled job and reads the prices that the page shows. Only demo nodes run the job,
- * because the node that serves the page cannot be killed. One timer stands in for each node's
- * scheduler.
+ * because the node that serves the page cannot be killed. A single timer triggers the job on all
+ * active demo nodes, as if each had its own scheduler.
  */
 final class DemoWork implements SmartLifecycle {
 

@@ -65,7 +65,10 @@ final class PropagationTracker {
       return key.kind().equals("failed") || key.kind().equals("left");
     }
 
-    /** Returns whether the member's record already reflects this change or a later one. */
+    /**
+     * Returns whether the member's record already reflects this change. Always returns false for a
+     * suspicion.
+     */
     boolean isIn(Node record) {
       boolean gone = record.state().deadOrLeft();
       return switch (key.kind()) {
@@ -232,7 +235,8 @@ final class PropagationTracker {
    * Stops waiting for nodes that will never report the change:
    *
    * <ul>
-   *   <li>nodes whose member list already reflects it, for example because of a partition
+   *   <li>nodes whose member list already reflects it, such as a node that had declared the member
+   *       failed during a partition, or that never suspected a member that now refutes
    *   <li>for a failure or leave, nodes that do not know the member
    * </ul>
    */

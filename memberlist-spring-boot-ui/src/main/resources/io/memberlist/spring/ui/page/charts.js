@@ -71,7 +71,7 @@ function options(definition, width, state) {
   };
 }
 
-/** Renders a legend entry with the line's colour and dash pattern. */
+/** Renders a legend entry with the line's colour and, for colour-blind users, its dash pattern. */
 function swatch([name, tone, dash]) {
   return html`<span><svg width="24" height="8" aria-hidden="true">${svg`<path d="M0 4H24" stroke=${`var(${tone})`} stroke-width="2" stroke-dasharray=${dash?.join(' ') ?? nothing} />`}</svg>${name}</span>`;
 }

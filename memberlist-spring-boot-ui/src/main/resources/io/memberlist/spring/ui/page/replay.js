@@ -15,7 +15,7 @@ function messages(s, self, by) {
   }
 }
 
-/** Returns one frame per step, plus frames that show the news spreading between members. */
+/** Returns one frame per step of the incident, plus frames that show which member gossiped a change to which. */
 function frames(story, self) {
   const all = [];
   const states = new Map();
@@ -48,7 +48,7 @@ export class Replay {
   #timer = 0;
   #shown;
 
-  /** `shown` is called with a frame's messages whenever that frame is displayed. */
+  /** Starts the replay. `shown` is called with a frame's messages whenever that frame is displayed. */
   constructor(story, self, shown) {
     this.id = story.id;
     this.frames = frames(story, self);

@@ -160,8 +160,8 @@ function alone(state, now) {
 
 /**
  * Returns the headline about membership. Screen readers announce it when `key` changes, and `about` lists the members
- * it concerns. The order of priority is: a partition, many failures, suspicions, recent failures, a flapping member,
- * old failures.
+ * whose absence it reports. The order of priority is: a partition, many failures, suspicions, recent failures, a
+ * flapping member, old failures.
  */
 function membership(state, now) {
   const members = [...state.everyone.values()];
@@ -258,7 +258,7 @@ export function verdict(state, now) {
   const view = state.overview;
   if (!view) return members;
   if (!view.instances) {
-    // A missing member may have been replaced, which is unknown until the overview arrives.
+    // Don't report a missing member while the instances' reports are pending: they may show that it was replaced.
     const undecided = members.tone === 'alive' || (view.pending && members.key.startsWith('missing '));
     const here = plural([...state.everyone.values()].filter((m) => m.s === 'ALIVE').length, 'member');
     return undecided ? { tone: 'info', text: here, reason: view.notice ?? 'Asking the instances about their jobs and events…', key: 'asking' } : members;

@@ -30,8 +30,8 @@ function text(m) {
 }
 
 /**
- * `by` returns the sort key. `network` is true for protocol columns, false for application columns, and absent for
- * shared ones.
+ * The table's columns. `by` returns the sort key. `network` is true for protocol columns, false for application
+ * columns, and absent for shared ones.
  */
 const COLUMNS = [
   { id: 'n', head: 'Name', by: ({ m }) => m.n, cell: name },
@@ -52,8 +52,8 @@ const COLUMNS = [
 ];
 
 /**
- * Returns whether to show the protocol columns, such as address and ping time. They are the only choice if the server
- * sends no overview of the instances, and the default in the sample app.
+ * Returns whether to show the protocol columns, such as address and ping time. They are always shown if the server
+ * sends no overview of the instances. Otherwise the user chooses, and only the sample app shows them by default.
  */
 function showsNetwork(state, ui) {
   return !state.overview || (ui.network ?? Boolean(state.hello.controls));

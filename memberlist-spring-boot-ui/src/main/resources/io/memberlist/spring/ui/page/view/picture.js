@@ -74,8 +74,8 @@ function truth(m, state, ui, t) {
 }
 
 /**
- * Returns the labels by member name. Selected or hovered members get space first, then those with problems. Names are
- * shortened further only if some labels do not fit or are identical.
+ * Returns the labels by member name. Selected or hovered members get space first, then those with problems. Tries ever
+ * shorter forms of the names until all labels fit and differ. A label that still does not fit is omitted.
  */
 function names(plan, state, ui, t, shards) {
   const marked = (m) => m.n === ui.hover || m.n === ui.selected || m.n === ui.menu;

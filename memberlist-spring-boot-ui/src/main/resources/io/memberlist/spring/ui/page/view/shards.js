@@ -15,8 +15,8 @@ function shown(state, ui) {
 }
 
 /**
- * Returns one tile per shard or, if those would not fit, one per owner with a count. Returns none during a replay or in
- * a large cluster.
+ * Returns one tile per shard or, if those would not fit, one per owner with a count. Returns none in a large cluster,
+ * or during a replay, which shows the past.
  */
 export function tiles(state, ui, plan) {
   const table = shown(state, ui);
