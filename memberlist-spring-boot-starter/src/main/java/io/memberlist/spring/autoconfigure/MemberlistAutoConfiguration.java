@@ -99,7 +99,7 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
     return KeyringFile.of(properties, environment);
   }
 
-  /** This bean is never lazy, because it must exist before the node starts. */
+  /** Creates the announcement eagerly, because it must exist before the node starts. */
   @Bean
   @Lazy(false)
   @ConditionalOnMissingBean

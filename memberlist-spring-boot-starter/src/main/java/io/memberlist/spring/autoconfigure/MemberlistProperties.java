@@ -48,9 +48,9 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   private boolean standalone;
 
   /**
-   * Whether only trusted members can reach the gossip port. If so, the WebSocket relay, Spring
-   * Cloud Bus, cluster requests, runNow and the status reports between instances work without an
-   * encryption key.
+   * Whether your network already ensures that only members can reach the gossip port. If true, the
+   * WebSocket relay, Spring Cloud Bus, cluster requests, runNow and the status reports between
+   * instances work without an encryption key.
    */
   private boolean trustedNetwork;
 
@@ -222,7 +222,8 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   public static class Join {
 
     /**
-     * Members to join at startup: [name/]host[:port]. Names are looked up again for each attempt.
+     * Members to join at startup: [name/]host[:port]. Host names are resolved again for each
+     * attempt.
      */
     private List<String> seeds = new ArrayList<>();
 
@@ -432,8 +433,9 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     private boolean livingAccusers;
 
     /**
-     * How long a suspected member may stay silent before it is declared dead, without waiting for
-     * the suspicion to time out. It never extends a suspicion. Off unless set.
+     * How long a member may stay silent before it is declared dead, without waiting for its
+     * suspicion to time out. Two other members must confirm the silence. It never extends a
+     * suspicion. Off unless set.
      */
     private @Nullable Duration maxPause;
 

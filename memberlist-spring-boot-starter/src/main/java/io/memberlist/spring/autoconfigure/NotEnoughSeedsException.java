@@ -6,8 +6,9 @@ import io.memberlist.spring.internal.lifecycle.JoinProblem;
 import java.util.List;
 
 /**
- * Thrown when fewer seeds respond than {@code memberlist.join.min-seeds} requires, or when enough
- * respond but the local node rejects all of their members.
+ * Thrown with {@code memberlist.join.fail-fast} if at least one seed responds, but the node knows
+ * fewer other members than {@code memberlist.join.min-seeds} requires. Either too few seeds
+ * responded, or the node rejects their members.
  */
 public final class NotEnoughSeedsException extends MemberlistException {
   private static final long serialVersionUID = 1L;

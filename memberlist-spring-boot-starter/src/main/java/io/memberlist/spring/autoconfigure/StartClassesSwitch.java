@@ -20,7 +20,10 @@ final class StartClassesSwitch
     return on;
   }
 
-  /** Runs when the configuration has been read, and before Boot creates its preinitializers. */
+  /**
+   * Orders this listener after Boot reads the configuration, and before it creates its
+   * preinitializers.
+   */
   @Override
   public int getOrder() {
     return LoggingApplicationListener.DEFAULT_ORDER;

@@ -14,7 +14,7 @@
  *       io.memberlist.spring.autoconfigure.MemberlistShutdownLifecycle} to start and stop the node
  *       yourself, and {@link io.memberlist.spring.autoconfigure.MemberlistEventPublisher} to wait
  *       for the delivery of events.
- *   <li>A failed start throws {@link
+ *   <li>Among other exceptions, a failed start can throw {@link
  *       io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException}, {@link
  *       io.memberlist.spring.autoconfigure.InvalidMemberlistKeyException} or {@link
  *       io.memberlist.spring.autoconfigure.NotEnoughSeedsException}.

@@ -79,7 +79,10 @@ public final class MemberlistInstancesAutoConfiguration {
     return new Heartbeats(instances, publisher, config == null ? "mock" : config.name());
   }
 
-  /** This bean yields to another registry's registration, because Spring Cloud expects only one. */
+  /**
+   * Creates a fallback registration. Another registry's takes precedence, because Spring Cloud
+   * expects only one.
+   */
   @Bean
   @Fallback
   @ConditionalOnMissingBean(Registration.class)

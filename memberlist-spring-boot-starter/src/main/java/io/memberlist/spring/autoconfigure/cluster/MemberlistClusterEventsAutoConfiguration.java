@@ -85,8 +85,8 @@ public final class MemberlistClusterEventsAutoConfiguration {
     }
 
     /**
-     * This codec has no order, so that the application's own codecs come first. The method's
-     * signature uses no Jackson type, because Jackson may be missing.
+     * Creates the Jackson 3 codec. It has no order, so that the application's own codecs come
+     * first. The method's signature uses no Jackson type, because Jackson may be missing.
      */
     @Bean
     @Lazy

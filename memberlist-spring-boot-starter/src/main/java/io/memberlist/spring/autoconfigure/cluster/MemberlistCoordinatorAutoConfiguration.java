@@ -34,8 +34,8 @@ public final class MemberlistCoordinatorAutoConfiguration {
   MemberlistCoordinatorAutoConfiguration() {}
 
   /**
-   * This bean is never lazy, because an application may only listen to its events and never inject
-   * it.
+   * Creates the coordinator eagerly, because an application may only listen to its events and never
+   * inject it.
    */
   @Bean
   @Lazy(false)
@@ -66,7 +66,7 @@ public final class MemberlistCoordinatorAutoConfiguration {
         return;
       }
     } catch (BeansException e) {
-      // The node is starting while its bean is being created.
+      // The node's bean is still being created, which counts as starting, so add the tags.
     }
     tags.announce(ServiceTags.APP, ApplicationInstances.nameIn(environment));
     tags.announce(ServiceTags.SINCE, Long.toString(System.currentTimeMillis()));

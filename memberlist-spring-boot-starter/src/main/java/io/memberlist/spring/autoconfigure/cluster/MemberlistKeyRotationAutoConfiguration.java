@@ -23,7 +23,7 @@ public final class MemberlistKeyRotationAutoConfiguration {
 
   MemberlistKeyRotationAutoConfiguration() {}
 
-  /** The bean is never lazy, because it answers the calls of other members. */
+  /** Creates the bean eagerly, because it answers the calls of other members. */
   @Bean
   @Lazy(false)
   @ConditionalOnMissingBean

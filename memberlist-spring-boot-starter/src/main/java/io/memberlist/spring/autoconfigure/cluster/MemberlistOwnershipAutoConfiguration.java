@@ -34,8 +34,7 @@ public final class MemberlistOwnershipAutoConfiguration {
   MemberlistOwnershipAutoConfiguration() {}
 
   /**
-   * This is the only eager bean. It creates the others if the application listens for ownership
-   * changes.
+   * Creates the lazy ownership beans at startup if the application listens for ownership changes.
    */
   @Bean
   @Lazy(false)

@@ -51,9 +51,7 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
 
   private @Nullable ScheduledExecutorService worker;
 
-  /**
-   * The last row that {@link #seeds()} waited to have written, so that it waits only once per row.
-   */
+  /** The row whose write {@link #seeds()} last waited for. It waits only once for each row. */
   private @Nullable Row awaited;
 
   private volatile @Nullable Row written;
@@ -92,7 +90,8 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
           Durations.format(patience));
     }
     var read = Objects.requireNonNull(others.get());
-    // The list includes this node's row only if all others have expired. Try those only once.
+    // SeedTable.renew includes this node's row only if all other rows have expired. Clear the
+    // saved list then, so that the expired rows serve as seeds only once.
     if (read.contains(own)) {
       others.compareAndSet(read, List.of());
     }
@@ -231,7 +230,7 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
     return worker != null;
   }
 
-  /** The worker starts before the node joins, and stops after the node has left. */
+  /** Returns a phase that starts before the node joins and stops after it has left. */
   @Override
   public int getPhase() {
     return Phases.SHUTDOWN;

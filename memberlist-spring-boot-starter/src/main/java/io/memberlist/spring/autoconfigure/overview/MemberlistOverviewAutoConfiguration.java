@@ -33,7 +33,7 @@ public final class MemberlistOverviewAutoConfiguration {
   MemberlistOverviewAutoConfiguration() {}
 
   /**
-   * The bean is never lazy, because it must answer the other instances' requests for a status
+   * Creates the overview eagerly, because it must answer the other instances' requests for a status
    * report.
    */
   @Bean
