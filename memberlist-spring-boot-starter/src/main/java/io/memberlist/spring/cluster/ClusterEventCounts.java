@@ -30,7 +30,7 @@ public final class ClusterEventCounts {
     INVALID,
     /** The event could not be sent to a member, or the outcome of its transaction is unknown. */
     UNSENT,
-    /** The event was dropped because a queue was full. */
+    /** The event was dropped because a queue was full, or this instance stopped first. */
     DROPPED,
     /**
      * The listeners were told that events may have been missed. Counts those notices, not events.

@@ -75,8 +75,8 @@ public final class ClusterEventTypes {
   }
 
   /**
-   * Creates a registry of the types that listeners accept, in any package. Discovery is deferred
-   * until the first event arrives.
+   * Creates a registry of the types that listeners accept, in any package. They are searched for
+   * only when first needed.
    *
    * @param beans the application context or its bean factory
    * @param classLoader the application's class loader

@@ -279,8 +279,8 @@ public final class ClusterEvents
     var open = connection.channel();
     var bytes = writer.encode(message, open.node().config().channelBacklogBytes());
     sourceWarning.check(event, bytes);
-    // isStartExpected turns false only once the node is running. Checking it first ensures that
-    // no event is rejected during startup.
+    // isStartExpected turns false only after the attempt to start the node. Checking it first
+    // ensures that no event is rejected during startup.
     if (!parts.start().get().isStartExpected()
         && open.node().status() == Memberlist.Status.STOPPED) {
       throw new IllegalStateException(

@@ -67,8 +67,8 @@ final class AddressStates {
   }
 
   /**
-   * Returns the entries that are safe to call, omitting members that refuse traffic, are avoided as
-   * suspects, or departed recently.
+   * Returns the entries except those at the address of a member that refuses traffic, is avoided as
+   * a suspect, or departed recently.
    */
   List<ServiceInstance> callable(List<ServiceInstance> entries) {
     return entries.stream().filter(entry -> isCallable(Addresses.of(entry))).toList();

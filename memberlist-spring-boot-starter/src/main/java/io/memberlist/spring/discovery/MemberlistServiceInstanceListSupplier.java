@@ -108,8 +108,8 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
   }
 
   /**
-   * Narrows the given instances by recent failures and zone. They are not current members, so they
-   * have no round-trip time.
+   * Narrows the given instances by recent failures and zone. They come from another registry or
+   * from departed members, so they have no round-trip time to compare.
    */
   List<ServiceInstance> preferredOf(List<? extends ServiceInstance> all) {
     var ownZone = zone.get();

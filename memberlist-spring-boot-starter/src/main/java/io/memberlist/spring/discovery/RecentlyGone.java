@@ -134,7 +134,7 @@ final class RecentlyGone {
   private synchronized List<Departure> update(long version) {
     memberlist.allNodes().forEach(this::note);
     memberlist.missing().forEach(this::note);
-    var all = new ArrayList<>(recentlyGone.values()); // a new list even if it is empty
+    var all = new ArrayList<>(recentlyGone.values()); // never reused: callers compare by identity
     all.sort(Comparator.comparing(departure -> departure.node.stateChange()));
     for (int later = 0; later < all.size(); later++) {
       var departure = all.get(later);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #getPreviousTags()} with {@link #getTags()} to watch a particular tag.
  *
  * <p>It is also published when the local node changes its address while it is alone. Any other
- * member leaves or fails first, and joins again at its new address.
+ * member that changes its address leaves or fails first, and then joins again.
  */
 public class NodeUpdatedEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;

@@ -40,8 +40,8 @@ record KeySanitizer(ConfigurableEnvironment environment, ObjectProvider<Memberli
   }
 
   /**
-   * Returns all keys in the environment and the keyrings. That includes overridden or misspelt
-   * properties, since some other instance may use them.
+   * Returns the keys in the keyrings and in the {@code memberlist} properties. Overridden and
+   * misspelt properties count too, since another instance may use their keys.
    */
   private List<String> keys() {
     var keys = new ArrayList<String>();

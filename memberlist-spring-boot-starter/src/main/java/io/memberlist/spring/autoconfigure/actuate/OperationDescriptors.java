@@ -75,7 +75,7 @@ public final class OperationDescriptors {
    * The result of a join.
    *
    * @param contacted the number of other nodes' addresses that responded
-   * @param failures the failure reason for each seed, if none answered
+   * @param failures the failure reason for each seed, if the join failed
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Joined(int contacted, @Nullable Map<String, String> failures)
