@@ -93,7 +93,10 @@ final class DataRegion implements Region {
     }
   }
 
-  /** Caches a loaded value, unless an eviction has arrived since the loading transaction began. */
+  /**
+   * Caches a loaded value, unless an eviction that may cover its key has arrived since the loading
+   * transaction began.
+   */
   private @Nullable Object putFromLoad(Call call, CachedDomainDataAccess access) throws Throwable {
     var session = (SharedSessionContractImplementor) Objects.requireNonNull(call.arguments()[0]);
     var key = Objects.requireNonNull(call.arguments()[1]);

@@ -17,7 +17,7 @@ import org.springframework.cache.concurrent.ConcurrentMapCache;
  * Removes entries without waiting for {@code @Cacheable(sync = true)} loads, which lock a bucket of
  * the cache. A blocked eviction would delay all later ones, and Caffeine's clear skips entries
  * being loaded. Instead, the loading thread removes its value if it was evicted during the load.
- * Thread-safe.
+ * This applies only to Spring's own map and Caffeine caches. Thread-safe.
  */
 final class Loads {
 
@@ -46,8 +46,8 @@ final class Loads {
     }
 
     /**
-     * Evicts the value if it became stale while loading. Call it after the cache has stored the
-     * value.
+     * Evicts the value from a map or Caffeine cache if it became stale while loading. Call it after
+     * the cache has stored the value.
      */
     void end() {
       // Check 'started' first, to spare cache hits the set lookup.

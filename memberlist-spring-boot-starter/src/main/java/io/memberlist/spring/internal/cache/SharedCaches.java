@@ -238,9 +238,9 @@ public final class SharedCaches implements LocalCaches {
   }
 
   /**
-   * Returns whether a cache still needs a proxy. That includes a shared store (such as Redis) with
-   * a shared name: sending an eviction after it changes keeps other members from reloading the old
-   * value from it.
+   * Returns whether a cache still needs a proxy. A store such as Redis needs one too if its cache
+   * name is shared: an eviction sent after the store has changed keeps other members from refilling
+   * their local caches with the old value.
    */
   boolean needsProxy(Cache cache) {
     if (cache instanceof Intercepted) {
@@ -369,7 +369,7 @@ public final class SharedCaches implements LocalCaches {
     }
   }
 
-  /** Counts a clear that replaced a region key that could not be sent. */
+  /** Counts a clear that is sent because a Hibernate key could not be encoded. */
   void countKeyClear(String region) {
     cache(region).countKeyClear();
   }

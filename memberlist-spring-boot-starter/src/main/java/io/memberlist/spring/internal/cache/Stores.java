@@ -71,8 +71,8 @@ final class Stores {
   }
 
   /**
-   * Returns whether a cache is known to be local. Unknown classes are not: even with a local native
-   * store, they may also keep entries elsewhere.
+   * Returns whether a cache is known to be local. A cache of an unknown class does not count, even
+   * with a local native store, because it may also keep entries elsewhere.
    */
   static boolean isLocal(Cache cache) {
     return isAny(CAFFEINE_CACHES, cache)

@@ -17,8 +17,8 @@ final class TableChanges implements TimestampsRegion {
   private final SharedRegionFactory owner;
 
   /**
-   * The time of the last clear, when all tables count as changed. An empty region alone would mean
-   * that none has.
+   * The time of the last clear, at which all tables count as changed. Merely emptying the region
+   * would tell Hibernate that no table has changed.
    */
   private final AtomicLong allChangedAt = new AtomicLong();
 

@@ -14,7 +14,7 @@ public final class Availability {
   private final @Nullable ServiceAnnouncement announcement;
   private final ReadinessState initial;
 
-  /** Looks up the beans of a context. Without one, the instance is always ready. */
+  /** Looks up the beans of a context. If the context is null, the instance is always ready. */
   public Availability(@Nullable ApplicationContext context) {
     // Only SpringApplication reports readiness, so any other context starts out as ready.
     boolean reported =

@@ -26,8 +26,8 @@ public final class Elections {
   }
 
   /**
-   * Builds the coordinator, under a numbered election name if the node already has one, since their
-   * settings may differ.
+   * Builds the coordinator. A further coordinator on the same node gets its own, numbered election,
+   * because its settings may differ.
    */
   private static Coordinator build(Coordinator.Builder builder) {
     for (int next = 2; ; next++) {

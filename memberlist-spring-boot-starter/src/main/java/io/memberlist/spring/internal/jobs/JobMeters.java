@@ -47,8 +47,8 @@ final class JobMeters {
   }
 
   /**
-   * Registers the meters, but returns only the fixed gauge. This class removes the per-job meters
-   * itself.
+   * Registers the meters, but returns only the gauge that belongs to no job. Jobs come and go, so
+   * this class removes their meters itself.
    */
   private synchronized List<Meter> bind(MeterRegistry found, Tags common) {
     registry = found;

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a guarded method or of {@code runOnce}, which holds the election's permission (turn)
- * until closed.
+ * One run of a {@code @RunOnCoordinator} method or of {@code runOnce}. Until it is closed, it holds
+ * a {@link Turn}, which is the permission to run the job.
  */
 final class JobRun implements AutoCloseable {
 

@@ -117,7 +117,10 @@ public final class JobRunner {
     }
   }
 
-  /** Adds a scheduled job. {@code task} calls its method, for runs on demand and deferred runs. */
+  /**
+   * Adds a scheduled job. {@code task} calls its method, for runs on demand and for calls that were
+   * deferred while the job was unregistered.
+   */
   void add(String job, Schedule schedule, Method method, Runnable task) {
     times.put(job, new JobTimes(schedule, Instant.now()));
     calls.put(job, run -> new Granted(method, run).run(task));

@@ -96,7 +96,8 @@ public final class ManualRuns implements SmartLifecycle {
 
   /**
    * Runs the completion on a new thread, retrying while none is available, because the caller's
-   * stages must not block the channel. Runs it inline if the node has stopped.
+   * stages must not block the channel. Runs it inline only if no thread is available and the node
+   * has stopped.
    */
   private void onNewThread(Runnable completion) {
     try {

@@ -41,7 +41,7 @@ final class MergedReports {
     this.replies = new TreeMap<>(replies);
     this.failures = failures;
     this.isInstance = isInstance;
-    // Drop the replies of failed members, so that they are not also reported as silent.
+    // A member may have failed while it was being queried. Do not also report it as silent.
     failures.forEach(failure -> this.replies.remove(failure.member().name()));
     this.replies.forEach(
         (name, reply) -> {

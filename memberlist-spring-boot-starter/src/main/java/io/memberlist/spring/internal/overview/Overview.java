@@ -48,8 +48,9 @@ public final class Overview
   private final String nameAtStart;
 
   /**
-   * True until an event names another member. Meanwhile no background thread calls the node,
-   * because that would corrupt the stubbing of a test's spy.
+   * True until a membership event names another member, and always false if those events are
+   * disabled. While it is true, no background thread calls the node, because that would corrupt the
+   * stubbing if a test has wrapped the node in a spy.
    */
   private volatile boolean knownToBeAlone;
 
@@ -84,7 +85,7 @@ public final class Overview
     try {
       return ReportChannel.open(node, new ThisInstance());
     } catch (UnsupportedOperationException | IllegalStateException e) {
-      // The application-supplied node has no channels, or another context has opened this one.
+      // The application's own node has no channels, or another context has opened the channel.
       return null;
     }
   }

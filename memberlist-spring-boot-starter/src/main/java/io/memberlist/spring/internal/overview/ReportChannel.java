@@ -32,7 +32,8 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
   static final String NAME = "memberlist.overview";
 
   /**
-   * How long to wait for replies. This leaves half a second of the two promised to the operator.
+   * How long to wait for replies. The overview must answer within two seconds, so this leaves half
+   * a second to spare.
    */
   static final Duration TIMEOUT = Duration.ofMillis(1500);
 
@@ -165,8 +166,9 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
   }
 
   /**
-   * Returns false, so that the failure of a member never heard on this channel is not reported as
-   * message loss. If its request was lost, nobody awaits the answer.
+   * Returns false, so that the channel reports no possible message loss when a member fails before
+   * any message from it has arrived. If a request from that member was lost, nobody awaits the
+   * answer.
    */
   @Override
   public boolean maySend(Node member) {

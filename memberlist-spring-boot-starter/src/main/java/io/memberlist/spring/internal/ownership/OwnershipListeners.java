@@ -41,8 +41,8 @@ public final class OwnershipListeners {
   }
 
   /**
-   * Returns whether a bean definition declares such a listener. Lazy beans and lambdas reveal their
-   * event type only there.
+   * Returns whether a bean definition declares a listener for {@link OwnershipChangedEvent}. Lazy
+   * beans and lambdas reveal their event type only there.
    */
   private static boolean isDeclared(ConfigurableListableBeanFactory beans) {
     for (var name : beans.getBeanNamesForType(ApplicationListener.class, true, false)) {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param nextRun null if there is none, or this instance cannot tell
  * @param waitingSince the due time of the earliest run that is overdue on this instance; null if
  *     there is none, or if the job is running or waiting for startup or a hand-over
- * @param blockedBy the guarded job that occupies this instance's scheduler while this one is
- *     waiting
+ * @param blockedBy the {@code @RunOnCoordinator} job that occupies this instance's scheduler while
+ *     this one is waiting
  */
 public record JobStatus(
     String name,

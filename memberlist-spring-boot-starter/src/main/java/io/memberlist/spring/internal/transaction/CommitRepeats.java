@@ -28,9 +28,10 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /**
- * Resends an eviction when a reactive transaction that was open at the time commits. A plain method
- * call cannot identify its reactive transaction, but repeats are harmless, so every open one
- * counts. Works without spring-tx and Reactor. Thread-safe.
+ * When a reactive transaction commits, resends the evictions that were sent while it was open. A
+ * plain method call cannot identify its reactive transaction, but repeats are harmless, so an
+ * eviction is repeated for every open transaction. Works without spring-tx and Reactor.
+ * Thread-safe.
  *
  * @param <T> an eviction; equal ones are repeated once
  */
@@ -57,8 +58,8 @@ public final class CommitRepeats<T> implements AutoCloseable {
   private final Map<T, Long> remembered = new LinkedHashMap<>();
 
   /**
-   * Maps each cache's clear to the sequence number of its last eviction dropped from {@code
-   * remembered}.
+   * For each cache, the sequence number of the last eviction dropped from {@code remembered}. The
+   * key is the eviction that clears that cache.
    */
   private final Map<T, Long> forgotten = new HashMap<>();
 
@@ -85,8 +86,8 @@ public final class CommitRepeats<T> implements AutoCloseable {
    *
    * @param sender sends a repeat
    * @param clearOf returns the eviction that clears the whole cache of the given one
-   * @param onOverflow receives a cache's clear when it first replaces evictions dropped for lack of
-   *     room
+   * @param onOverflow receives a cache's clear when it first replaces evictions that a transaction
+   *     would have to repeat, but that were dropped for lack of room
    */
   public CommitRepeats(Consumer<T> sender, UnaryOperator<T> clearOf, Consumer<T> onOverflow) {
     this(sender, clearOf, onOverflow, timer());
@@ -146,8 +147,8 @@ public final class CommitRepeats<T> implements AutoCloseable {
   }
 
   /**
-   * Replaces an eviction with a clear of its cache. That is routine under load, so it warns only if
-   * an older transaction is affected.
+   * Drops an eviction, so that a transaction that began before it must clear the whole cache
+   * instead. Dropping is routine under load, so this warns only if there is such a transaction.
    */
   private void forget(T eviction, long at) {
     remembered.remove(eviction);
@@ -194,7 +195,8 @@ public final class CommitRepeats<T> implements AutoCloseable {
   }
 
   /**
-   * Sends a commit's repeats immediately, then pauses. Commits during the pause share one batch.
+   * Sends a commit's repeats immediately, unless the pause after the previous batch is still
+   * running. All commits during that pause share the next batch.
    */
   private void committed(Object transaction) {
     List<T> batch;

@@ -29,7 +29,7 @@ public final class Transactions implements AutoCloseable {
   private boolean hooksWanted;
   private @Nullable HookedTransactions hooked;
 
-  /** Installs Reactor hooks only if they turn out to be needed. */
+  /** Creates a tracker that installs Reactor hooks only if they turn out to be needed. */
   public Transactions() {
     this(null);
   }
