@@ -68,7 +68,7 @@ public final class Traces {
   /**
    * Creates an instance.
    *
-   * @param registry supplies the no-op registry if tracing is off
+   * @param registry supplies the observation registry, which is the no-op one if tracing is off
    * @param inSpan whether the calling thread has a current span, even without an observation
    */
   public Traces(Supplier<ObservationRegistry> registry, BooleanSupplier inSpan) {

@@ -30,7 +30,10 @@ final class WebBeans {
 
   private WebBeans() {}
 
-  /** Returns whether Spring Session is in use, whose sessions also reach the servlet listeners. */
+  /**
+   * Returns whether Spring Session is in use. It notifies the servlet container's listeners of its
+   * own sessions too, so a session event alone does not show that sessions are in memory.
+   */
   static boolean hasSpringSession(ConfigurableListableBeanFactory beans) {
     return beans.containsBean("springSessionRepositoryFilter");
   }

@@ -64,7 +64,10 @@ public final class FrozenSettings {
     return beans.getBean(BEAN, FrozenSettings.class);
   }
 
-  /** Warns if a setting has changed since the build, unless the change still takes effect. */
+  /**
+   * Warns if a property is set at run time to a value other than its build-time one, unless the new
+   * value still takes effect.
+   */
   public static void check(Environment environment, String name, String built) {
     var given = value(environment, name, built);
     boolean heeded = name.equals(WEBSOCKET) && given.equals("false");

@@ -31,7 +31,10 @@ final class Backpressure {
     this.losses = losses;
   }
 
-  /** Waits until the channel's and the local backlog are small, and returns whether they are. */
+  /**
+   * Waits until the channel's backlog and the local listeners' queue are both small. Returns false
+   * if the timeout passes first or the node is not running.
+   */
   boolean awaitRoom(Duration timeout) {
     if (!channel.isRunning()) {
       return false;

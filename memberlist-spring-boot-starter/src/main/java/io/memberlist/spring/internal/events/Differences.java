@@ -161,8 +161,9 @@ final class Differences {
   }
 
   /**
-   * Returns whether the value is a custom collection or map, which may load itself when read. It
-   * may have been hidden without an annotation on the class, such as by a Jackson mix-in.
+   * Returns whether the value is a custom collection or map, which may load itself when read. If
+   * the copy lacks such a value, it is left unread, because something other than the class's
+   * annotations, such as a Jackson mix-in, may have excluded it.
    */
   private static boolean mayBeLazy(@Nullable Object value) {
     return (value instanceof Collection || value instanceof Map) && !isOfPlatform(value.getClass());

@@ -26,7 +26,7 @@ final class EarlyEvents {
   private boolean dropped;
 
   /**
-   * Creates an empty queue. Callers must hold the lock of the {@link EventChannel}.
+   * Creates an empty queue, which must be used only under the {@link EventChannel}'s lock.
    *
    * @param tellOfDrops tells all receivers that they have missed events
    */

@@ -158,7 +158,10 @@ public final class EventListeners {
     }
   }
 
-  /** The types by which Spring selects listeners for the plain event and for its wrapper. */
+  /**
+   * The types by which Spring selects listeners for the plain event and for its {@link
+   * ReceivedClusterEvent}.
+   */
   private record Types(ResolvableType event, ResolvableType received) {
 
     static Types of(Class<?> type) {

@@ -25,7 +25,7 @@ final class LocalEvents {
   /** The approximate heap usage of a queued event, in addition to its encoded size. */
   private static final int OVERHEAD_BYTES = 128;
 
-  /** The most local events to deliver in a row, before those of other members get their turn. */
+  /** After this many local events, or {@link #BATCH_NANOS}, other members' events get a turn. */
   private static final int BATCH = 256;
 
   private static final long BATCH_NANOS = 100_000_000;

@@ -13,7 +13,8 @@ import org.springframework.core.ResolvableType;
 
 /**
  * Warns once per type if a cluster event is given to Spring's own publisher, which delivers it only
- * on this instance. Spring caches the listeners of each type, so other events never get here.
+ * on this instance. It does not slow down other events, because Spring caches which listeners
+ * support each type.
  */
 public final class LocalOnlyWarning implements GenericApplicationListener {
 

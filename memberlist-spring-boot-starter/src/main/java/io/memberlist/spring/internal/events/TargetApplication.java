@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Sends events to the other instances of one application, and reports them as lost if there is
- * none. Members that announce no application name also get the events, and filter them.
- * Thread-safe.
+ * Sends events to the other instances of one application, and reports them as lost if no member,
+ * not even the local one, runs it. Members that announce no application name also get the events,
+ * and filter them. Thread-safe.
  */
 final class TargetApplication {
 

@@ -111,7 +111,10 @@ public final class RelayChannel implements AutoCloseable {
       }
     }
 
-    /** Returns false, because a gap would only be logged, and the member's failure already is. */
+    /**
+     * Returns false, so that no gap is reported for a failed member that was never heard on this
+     * channel. A relay could only count and log that gap, and the failure itself is already logged.
+     */
     @Override
     public boolean maySend(Node member) {
       return false;

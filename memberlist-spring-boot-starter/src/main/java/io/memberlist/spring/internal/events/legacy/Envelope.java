@@ -70,7 +70,10 @@ public record Envelope(
     return copy.put(plain, fields, plain.length - fields).array();
   }
 
-  /** Returns whether {@link #encodeCopy} wrote the message. Members with channels ignore copies. */
+  /**
+   * Returns whether {@link #encodeCopy} wrote the message. Members with channels ignore such a
+   * copy, because they get the event on the channel.
+   */
   public static boolean isCopy(byte[] message) {
     int start = MAGIC.length + 1;
     return message.length >= start + COPY.length
