@@ -103,7 +103,7 @@ public final class Blob {
         hex.strip()
             .replaceAll("^[\"'\\[{(]+|[\"'\\]}),;]+$", "")
             .replaceAll("\\\\x(\\p{XDigit}{2})(?=\\\\|$)", "$1")
-            // Source code may omit the leading zero, as in 0x5.
+            // Bytes pasted from source code may have only one digit, as in 0x5.
             .replaceAll("0[xX](\\p{XDigit})(?!\\p{XDigit})", "0$1")
             .replaceAll("0[xX](?=\\p{XDigit})", "")
             .replaceAll("(?<=\\p{XDigit}{2})([:-]|\\s*,\\s*)(?=\\p{XDigit}{2})", "");

@@ -33,8 +33,8 @@ public final class Keys {
    * The text of a key option, read only once because its file may be a pipe. {@code toString} hides
    * the key.
    *
-   * @param typed whether the key itself was on the command line. Otherwise base64 is preferred,
-   *     because applications read the same files and variables as base64.
+   * @param typed whether the key was given literally. An {@linkplain #ambiguous ambiguous} key from
+   *     a file or variable is read as base64 first, as applications read it.
    */
   record Text(String text, boolean typed) {
 

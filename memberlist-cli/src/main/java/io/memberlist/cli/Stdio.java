@@ -21,8 +21,8 @@ import java.util.function.BooleanSupplier;
  * @param out results in UTF-8; writers must flush each line
  * @param err messages for the user
  * @param clock the source of event timestamps
- * @param atTerminal whether the output is a terminal; lazy, because the check is slow and JSON does
- *     not need it
+ * @param atTerminal whether standard input and output are both a terminal; lazy, because the check
+ *     is slow
  * @param noColour whether {@code NO_COLOR} disables colours
  */
 public record Stdio(
@@ -67,7 +67,7 @@ public record Stdio(
     }
   }
 
-  /** Returns whether the output is a terminal. */
+  /** Returns whether standard input and output are both a terminal. */
   public boolean terminal() {
     return atTerminal.getAsBoolean();
   }

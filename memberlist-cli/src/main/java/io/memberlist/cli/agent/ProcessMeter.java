@@ -23,7 +23,7 @@ public final class ProcessMeter {
    * the allocation buffers that threads have taken since, which are megabytes each.
    */
   public static long heapBytes() {
-    survivingBytes(); // Warm up: the first call loads classes, which later calls would count.
+    survivingBytes(); // Discard the first reading, which misses the classes that it loads.
     long least = Long.MAX_VALUE;
     for (int i = 0; i < COLLECTIONS; i++) {
       least = Math.min(least, survivingBytes());

@@ -22,7 +22,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Decodes packets and streams. It continues after invalid input, but then exits with 1. */
+/** Decodes packets and streams. It continues after a malformed one, but then exits with 1. */
 @Command(
     name = "decode",
     description = {

@@ -452,7 +452,10 @@ final class Dissection {
     }
   }
 
-  /** Returns an error's text and its length, which is all that the core's test vectors specify. */
+  /**
+   * Returns an error's text and length. The core's test vectors give only the length, because the
+   * wording may vary.
+   */
   private static Map<String, Object> errorText(byte[] text) {
     var shown = new LinkedHashMap<String, Object>();
     shown.put("textLength", text.length);

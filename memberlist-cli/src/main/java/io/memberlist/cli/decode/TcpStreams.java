@@ -63,8 +63,8 @@ final class TcpStreams {
   }
 
   /**
-   * Returns whether the sender is the TCP client. Without a SYN, the first side to send is assumed
-   * to be.
+   * Returns whether the sender is the TCP client. Without a SYN, the side that sent first counts as
+   * the client.
    */
   private boolean dialled(Segment segment, Tcp tcp) {
     return tcp.syn() ? !tcp.ack() : !open.containsKey(segment.to() + ">" + segment.from());

@@ -97,8 +97,8 @@ public final class GainsCommand implements Callable<Integer> {
   }
 
   /**
-   * Prints how many live members are declared dead when packets are lost and a firewall refuses
-   * TCP.
+   * Prints how often a node declares a running member dead when packets are lost and a firewall
+   * refuses TCP.
    */
   private void firewall() {
     for (double loss : new double[] {0.05, 0.1}) {

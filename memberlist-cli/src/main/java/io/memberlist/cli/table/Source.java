@@ -8,7 +8,7 @@ import java.util.List;
 interface Source {
 
   /**
-   * Returns the current members, in no particular order.
+   * Returns the current table, including dead and departed members, in no particular order.
    *
    * @throws IOException with a one-line message that names the address and, where possible, a
    *     remedy
