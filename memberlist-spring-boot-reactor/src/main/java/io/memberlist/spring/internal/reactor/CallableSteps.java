@@ -40,8 +40,9 @@ final class CallableSteps {
   }
 
   /**
-   * Makes the steps after a non-callable source run inside its completion signal, instead of in the
-   * loop in {@link #subscribe}. The order matters to {@code doFinally}, for example.
+   * Stops deferring steps to the loop in {@link #subscribe} if the source is not a callable. The
+   * steps after it then run inside its {@code onComplete}, as they do without the hooks. Otherwise
+   * a {@code doFinally} on the source, for example, would run too early.
    */
   static void beforeSubscribing(Publisher<?> source) {
     if (!Entries.isCallable(source) && COMPLETING.get() != null) {

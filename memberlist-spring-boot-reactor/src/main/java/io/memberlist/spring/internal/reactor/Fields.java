@@ -24,7 +24,7 @@ final class Fields {
 
   private Fields() {}
 
-  /** Returns the value of the first field that is declared with a type, or null. */
+  /** Returns the value of the first field declared with exactly the given type, or null. */
   static <T> @Nullable T read(Object owner, Class<T> type) {
     for (var field : READABLE.get(owner.getClass())) {
       if (field.getType() == type) {
@@ -36,7 +36,7 @@ final class Fields {
     return null;
   }
 
-  /** Returns the value of the field with a name, or null. */
+  /** Returns the value of the field with the given name, or null. */
   static @Nullable Object named(Object owner, String name) {
     for (var field : READABLE.get(owner.getClass())) {
       if (field.getName().equals(name)) {

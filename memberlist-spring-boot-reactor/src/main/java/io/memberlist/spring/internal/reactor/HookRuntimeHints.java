@@ -24,7 +24,7 @@ final class HookRuntimeHints implements RuntimeHintsRegistrar {
           "kotlinx.coroutines.reactor.MonoKt",
           "kotlinx.coroutines.reactor.ReactorFlowKt");
 
-  /** The types whose fields the hooks read by reflection. */
+  /** The types whose fields the hooks must be able to read in a native image. */
   private static final List<String> OPERATOR_TYPES =
       List.of(
           "kotlinx.coroutines.reactor.FlowAsFlux",

@@ -168,8 +168,8 @@ enum OperatorKind {
 
   /**
    * Returns an operator's kind, looking through the wrappers of other hooks and of Reactor's debug
-   * mode. An operator that lacks its wrapper because it was created before the hooks were installed
-   * counts as {@link #HOT}.
+   * mode. A Reactor operator that lacks its wrapper, because it was created before the hooks were
+   * installed, counts as {@link #HOT} unless it is {@link #CALLABLE} or {@link #PARALLEL}.
    */
   static OperatorKind ofAssembled(Publisher<?> operator) {
     if (HOOK_WRAPPERS.get(operator.getClass())) {

@@ -109,8 +109,8 @@ final class ReactiveTransactions {
   }
 
   /**
-   * Returns the downstream subscriber. Stops at a {@link ScopedSubscriber}, which does its own
-   * search.
+   * Returns the downstream subscriber, if known. Returns null for a {@link ScopedSubscriber},
+   * because that calls {@link #watchManagerOf} itself.
    */
   private static @Nullable Object next(Object subscriber) {
     if (subscriber instanceof ScopedSubscriber) {

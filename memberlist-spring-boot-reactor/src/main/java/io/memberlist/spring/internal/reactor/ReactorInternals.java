@@ -87,9 +87,9 @@ final class ReactorInternals {
   }
 
   /**
-   * Wraps an operator's source in place if it is a Kotlin {@code Flow}. Operators such as {@code
-   * subscribeOn} and {@code retry} bypass the hooks when they subscribe, and there are too many to
-   * recreate each.
+   * Wraps an operator's source in place if it is a Kotlin {@code Flow}. This is needed because
+   * operators such as {@code subscribeOn} and {@code retry} bypass the hooks when they subscribe.
+   * There are too many such operators to recreate each instead.
    */
   static Publisher<Object> withWrappedFlow(Publisher<Object> operator) {
     var flow = CoroutineBuilders.PRESENT ? parent(operator) : null;

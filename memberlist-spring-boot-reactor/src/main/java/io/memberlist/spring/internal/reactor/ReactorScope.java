@@ -13,9 +13,9 @@ import reactor.core.publisher.Operators;
  * stored in the subscriber's context, which a plain method call inside a lambda cannot otherwise
  * reach.
  *
- * <p>Outside a transaction, pass-through operators such as {@code map} run as they would without
- * the hooks. Operators where a signal can enter a pipeline are still intercepted, because a pool or
- * a shared {@code Mono} may resume them on a thread that is bound to another transaction.
+ * <p>Outside a transaction, pass-through operators such as {@code map} usually run as they would
+ * without the hooks. Operators where a signal can enter a pipeline are still intercepted, because a
+ * pool or a shared {@code Mono} may resume them on a thread that is bound to another transaction.
  */
 final class ReactorScope {
 

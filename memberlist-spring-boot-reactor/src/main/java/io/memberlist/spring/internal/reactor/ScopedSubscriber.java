@@ -75,9 +75,10 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
   }
 
   /**
-   * Returns whether Spring has cleared the synchronizations of a still active transaction, as it
-   * does just before reporting the outcome. If the pipeline has handled an error, a database
-   * driver's thread may get that far before {@link #onError} returns.
+   * Returns whether Spring is about to report the transaction's outcome: it has cleared the
+   * synchronizations, but the transaction is still active. {@link #onError} can see this state if
+   * the pipeline has handled the error and a database driver's thread is already completing the
+   * transaction.
    */
   private boolean isAboutToReportOutcome() {
     return transaction != null

@@ -57,10 +57,7 @@ public final class Results {
     return over(point::equals, measure);
   }
 
-  /**
-   * Sums the measure's mean at each matching point, so that a point with more runs has no extra
-   * weight.
-   */
+  /** Sums the means of the matching points, so that points with more runs have no extra weight. */
   public double sumOfMeans(Predicate<Point> which, Measure measure) {
     return points(which).stream().mapToDouble(point -> of(point, measure).mean()).sum();
   }

@@ -49,7 +49,7 @@ final class ExpiryTimes {
     }
   }
 
-  /** The test cases, which vary the multipliers, cluster size and confirmations. */
+  /** Test cases with expected times from {@code docs/dev/protocol.md} §11.1 and §11.3. */
   private static final List<Row> ROWS =
       List.of(
           new Row(5, 15, 8, 0, 0, 400, 30_000),

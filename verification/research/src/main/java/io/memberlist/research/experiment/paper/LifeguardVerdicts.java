@@ -145,8 +145,8 @@ final class LifeguardVerdicts {
   }
 
   /**
-   * Returns, for each scenario and seed, the false deaths with all Lifeguard features minus 1.1
-   * times those with suspicion confirmations alone.
+   * Returns, per scenario and seed, how far the false deaths with all Lifeguard features exceed
+   * their limit: 1.1 times those with suspicion confirmations alone.
    *
    * <p>In the quick profile, these deaths come from the scenario that blocks 16 members for 16 s at
    * a time, and vary from 0 to 37 per run. Seeds 1 to 100 show no significant difference: 883 with

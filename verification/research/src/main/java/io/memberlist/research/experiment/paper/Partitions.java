@@ -164,7 +164,7 @@ final class Partitions implements Experiment {
     sample.put(REFUTATIONS, most);
   }
 
-  /** Returns the seconds that a node needs to send all copies of one rumour about every member. */
+  /** Estimates the seconds needed to drain a gossip queue that holds one message per member. */
   private static int draining(int members) {
     int copies = 4 * Integer.toString(members).length();
     return members * copies / RUMOURS_PER_SECOND;

@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Restarts every member once, in random order, and records what the other nodes see.
  *
  * <p>The next restart is scheduled once all nodes that are not restarting list the member as alive,
- * or at the latest a minute after its start. A restart is finished once all running nodes list it
- * as alive.
+ * or after it has run for a minute. A restart is finished once all running nodes list it as alive.
  */
 final class RollingRestartRun implements NodeObserver {
 
@@ -38,8 +37,8 @@ final class RollingRestartRun implements NodeObserver {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /**
-   * How long to wait for convergence after the last graceful restart. It exceeds a probe round, an
-   * unconfirmed suspicion and a state exchange together.
+   * How long to wait for convergence after the last graceful restart. A probe round, an unconfirmed
+   * suspicion and a state exchange together take less.
    */
   private static final Duration AFTERWARDS = Duration.ofMinutes(10);
 

@@ -29,10 +29,7 @@ public final class Copies implements NetworkObserver {
 
   private record Told(int member, String about) {}
 
-  /**
-   * The n-th chance for a node to repeat a dead message, triggered by an alive message at {@code
-   * since}.
-   */
+  /** A period, started by an alive message, in which a node may repeat a dead message once. */
   private record Occasion(int number, long since) {}
 
   private final SimCluster cluster;

@@ -107,14 +107,12 @@ public final class TrafficWatch implements NetworkObserver {
     return Math.sqrt(squares / sentPackets.length) / mean;
   }
 
-  /** Returns the packet bytes sent, including headers, as one value per running node per second. */
+  /** Returns each running node's sent packet bytes, with headers, in each of the first seconds. */
   public double[] sentSamples(int seconds) {
     return samples(sentPerSecond, seconds);
   }
 
-  /**
-   * Returns the packet bytes received, including headers, as one value per running node per second.
-   */
+  /** Returns the same samples as {@link #sentSamples}, for received packets. */
   public double[] receivedSamples(int seconds) {
     return samples(receivedPerSecond, seconds);
   }

@@ -60,7 +60,7 @@ public final class Withdrawal implements StepObserver {
     return moment < 0 ? Double.NaN : Clusters.seconds(start, moment);
   }
 
-  /** Returns how many probes of the accused member failed during the observation. */
+  /** Returns how many real probes ended with a suspicion of the accused member. */
   public int failedProbes() {
     return failedProbes;
   }
