@@ -6,12 +6,13 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 
 /**
- * Enables the chat across instances where that is safe. Anyone who can reach the gossip port could
- * then write to the browsers, so the starter requires a key or {@code memberlist.trusted-network}.
+ * Enables the chat across instances where that is safe. Without encryption, anyone who can reach
+ * the gossip port could write to the browsers, so the starter requires a key or {@code
+ * memberlist.trusted-network}.
  *
- * <p>The sample has no built-in key, because a published key protects nothing and would lock Go
- * programs out. By default it trusts the network only if its node is bound to a loopback address.
- * Otherwise, without a key, each instance has its own chat.
+ * <p>The sample has no built-in key, because a published key protects nothing, and Go programs
+ * could not join without it. By default it trusts the network only if its node is bound to a
+ * loopback address. Otherwise, without a key, each instance has its own chat.
  *
  * <p>Your application does not need this class: set {@code memberlist.websocket.enabled} and {@code
  * memberlist.secret-key}.
@@ -28,8 +29,8 @@ final class ChatDefaults {
       return Map.of(ENABLED, true);
     }
     boolean loopback = text(binder, "memberlist.bind-addr").matches("127(\\.\\d+){3}");
-    // The explicit false is for the sample's AOT build, which has the chat across instances enabled
-    // and would otherwise refuse to start without a key.
+    // ENABLED must be false rather than unset: the sample's AOT build was made with it true, and
+    // would otherwise refuse to start without a key.
     return loopback && !binder.bind(TRUSTED, Boolean.class).isBound()
         ? Map.of(ENABLED, true, TRUSTED, true)
         : Map.of(ENABLED, false);

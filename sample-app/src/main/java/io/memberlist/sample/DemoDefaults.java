@@ -13,9 +13,9 @@ import org.springframework.core.env.MapPropertySource;
  * Sets the sample's default properties, all of which can be overridden. Unless seeds are
  * configured, four demo nodes run in this process to form a cluster.
  *
- * <p>With demo nodes, the application's node and web server bind to loopback, so that remote
- * members never receive loopback addresses. A node whose seeds are all local also binds to
- * loopback.
+ * <p>With demo nodes, the web server and the application's node bind to loopback. This keeps out
+ * members on other hosts, which could not reach the demo nodes' loopback addresses. A node whose
+ * seeds are all local also binds to loopback.
  */
 final class DemoDefaults implements EnvironmentPostProcessor {
 

@@ -10,8 +10,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * A scheduled job that runs on one instance and moves to another if that one is killed. It is
- * disabled in a process with demo nodes, which have their own job that a visitor can move without
- * killing the page.
+ * disabled in a process with demo nodes, because killing that process would also stop the live
+ * page. The demo nodes run a job of their own.
  */
 @Component
 @EnableScheduling

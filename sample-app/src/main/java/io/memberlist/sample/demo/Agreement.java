@@ -47,7 +47,8 @@ final class Agreement {
 
   /**
    * Returns one character per name: the first letter of that member's state as {@code view} sees
-   * it, or a placeholder.
+   * it, "-" for the node itself, or "?" for an unknown member. A paused or stopped node's row is
+   * all "x".
    */
   private static String row(View view, List<String> names) {
     return view.observing()

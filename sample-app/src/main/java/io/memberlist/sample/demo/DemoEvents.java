@@ -25,8 +25,9 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.event.EventListener;
 
 /**
- * Tracks which nodes of this process receive each cluster event. One timeline entry per event says
- * how many active nodes received it. It is written when all have, or after five seconds.
+ * Tracks which nodes of this process receive each {@link Note} event. One timeline entry per event
+ * says how many active nodes received it. The entry is written when all have, or after five
+ * seconds.
  */
 final class DemoEvents implements DisposableBean {
 

@@ -22,7 +22,7 @@ final class DemoNode {
   private static final Duration LEAVE = Duration.ofSeconds(5);
   private static final Duration UPDATE = Duration.ofSeconds(5);
 
-  /** The node's state, as set by the last command. */
+  /** The node's real condition, whatever other members believe. */
   enum Status {
     RUNNING,
     PAUSED,
@@ -48,7 +48,7 @@ final class DemoNode {
    * Creates a node without starting it.
    *
    * @param nodeFactory creates the node for a port, where 0 means any free port
-   * @param servicesFactory creates the node's services, not yet marked ready
+   * @param servicesFactory creates the node's shard ownership, coordinator and price cache
    */
   DemoNode(
       IntFunction<Memberlist> nodeFactory,

@@ -38,7 +38,7 @@ final class DemoNodes implements SmartLifecycle {
   private static final String PREFIX = "demo-";
   private static final List<String> ZONES = List.of("a", "b", "c");
 
-  /** The maximum number of demo nodes. */
+  /** Visitors can add demo nodes until there are this many. */
   static final int LIMIT = 24;
 
   private final int wanted;
@@ -202,7 +202,7 @@ final class DemoNodes implements SmartLifecycle {
         .build();
   }
 
-  /** Makes all demo nodes leave in parallel, and waits for them. */
+  /** Makes the running demo nodes leave in parallel, and waits for them. */
   @Override
   public void stop() {
     running = false;

@@ -20,8 +20,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transport that injects the faults set in its {@link DemoLink}. While the node is paused, every
- * thread that sends, receives, dials or accepts blocks here, as if the process were frozen.
+ * A transport that injects the faults set in its {@link DemoLink}. While the node is paused,
+ * threads block here when they send or receive a packet, or open or accept a connection, as if the
+ * process were frozen.
  */
 final class DemoTransport implements Transport {
 

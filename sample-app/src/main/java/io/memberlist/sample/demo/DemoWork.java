@@ -20,8 +20,8 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Runs the scheduled job and reads the prices that the page shows. Only demo nodes run the job,
- * because the node that serves the page cannot be killed. A single timer triggers the job on all
- * active demo nodes, as if each had its own scheduler.
+ * because the node that serves the page cannot be killed. A single timer offers each run to all
+ * active demo nodes, as if each had its own scheduler, and their coordinator executes it.
  */
 final class DemoWork implements SmartLifecycle {
 

@@ -6,9 +6,9 @@ import reactor.core.CorePublisher;
 import reactor.core.CoreSubscriber;
 
 /**
- * Runs the callable steps of {@code a.then(b).then(c)}, such as {@code Mono.fromCallable}, in a
- * loop. Once the hooks have wrapped them, Reactor would subscribe to them recursively, and a long
- * chain would overflow the stack.
+ * Runs the steps of a chain such as {@code a.then(b).then(c)} in a loop if they are callables, like
+ * {@code Mono.fromCallable}. Once the hooks have wrapped them, Reactor would subscribe to them
+ * recursively, and a long chain would overflow the stack.
  */
 final class CallableSteps {
 
@@ -40,9 +40,9 @@ final class CallableSteps {
   }
 
   /**
-   * Stops deferring steps to the loop in {@link #subscribe} if the source is not a callable. The
-   * steps after it then run inside its {@code onComplete}, as they do without the hooks. Otherwise
-   * a {@code doFinally} on the source, for example, would run too early.
+   * If the source is not a callable, lets the next step of a {@code then} chain run inside the
+   * source's {@code onComplete}, as it does without the hooks. If that step were left to the loop
+   * in {@link #subscribe}, a {@code doFinally} on the source would run before it.
    */
   static void beforeSubscribing(Publisher<?> source) {
     if (!Entries.isCallable(source) && COMPLETING.get() != null) {

@@ -19,8 +19,8 @@ import reactor.util.context.ContextView;
 
 /**
  * Keeps a coroutine started by {@code mono}, {@code flux} or {@code Flow.asFlux} in its
- * subscriber's transaction. Spring runs all Kotlin code of a reactive transaction through these
- * builders.
+ * subscriber's transaction. Spring uses these builders to run suspending functions and flows in
+ * reactive transactions.
  *
  * <p>Coroutines have no hook, so this class recreates the publisher with a coroutine context that
  * binds the transaction to the thread on each resumption. Kotlin is optional, so it is called by
@@ -58,8 +58,8 @@ final class CoroutineBuilders {
   }
 
   /**
-   * Returns whether this thread is inside {@link #rebuild}, whose new operator replaces one that is
-   * already wrapped and so needs no wrapper.
+   * Returns whether this thread is inside {@link #rebuild}. An operator created there needs no
+   * wrapper, because it replaces one that is already wrapped.
    */
   static boolean isRebuilding() {
     return REBUILDING.get();
@@ -106,7 +106,8 @@ final class CoroutineBuilders {
             ? source
             : Flux.deferContextual(context -> wrapIfFlow(factory.apply(context)));
       }
-      // Automatic context propagation adds this around non-Reactor publishers before hooks run.
+      // Automatic context propagation wraps non-Reactor publishers in this operator before the
+      // hooks see them.
       case REACTOR + "FluxContextWriteRestoringThreadLocals" ->
           parent instanceof Flux<Object> flux
                   && build(flux, scope) instanceof Flux<Object> built

@@ -17,8 +17,8 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Keeps a suspending {@code @Transactional} function in its transaction after it has resumed on
  * another thread. Spring starts the function in the coroutine context of its last argument, so this
- * advice adds an element to that context. Unlike {@link CoroutineBuilders}, it needs only Kotlin's
- * public API, and so also works in a native image.
+ * advice adds the transaction to that context. Unlike {@link CoroutineBuilders}, it needs only
+ * Kotlin's public API, and so also works in a native image.
  */
 final class Coroutines implements MethodInterceptor, BeanPostProcessor {
 
@@ -30,7 +30,7 @@ final class Coroutines implements MethodInterceptor, BeanPostProcessor {
 
   private Coroutines() {}
 
-  /** Advises the transactional beans that exist, and those that are created later. */
+  /** Advises existing and future transactional beans, if Kotlin coroutines are present. */
   static void follow(ConfigurableListableBeanFactory beans) {
     if (!CoroutineBuilders.PRESENT) {
       return;

@@ -26,7 +26,10 @@ final class Entries {
     return source instanceof Flux<Object> flux ? new FluxEntry(flux, kind) : source;
   }
 
-  /** Wraps a Kotlin {@code Flow}, even after {@code checkpoint()}. Returns other sources as is. */
+  /**
+   * Wraps the result of Kotlin's {@code Flow.asFlux()}, with or without a {@code checkpoint()}
+   * after it. Returns other sources unchanged.
+   */
   static Publisher<Object> wrapIfFlow(Publisher<Object> source) {
     if (OperatorKind.ofAssembled(source) != OperatorKind.FLOW) {
       return source;
@@ -35,7 +38,7 @@ final class Entries {
     return wrap(source, itself ? OperatorKind.FLOW : OperatorKind.PASSING);
   }
 
-  /** Returns whether a publisher is the wrapper of a callable. */
+  /** Returns whether a publisher is a wrapper around a source like {@code Mono.fromCallable}. */
   static boolean isCallable(Publisher<?> source) {
     return (source instanceof MonoEntry mono && mono.kind == OperatorKind.CALLABLE)
         || (source instanceof FluxEntry flux && flux.kind == OperatorKind.CALLABLE);
@@ -92,8 +95,8 @@ final class Entries {
     }
 
     /**
-     * Delegates to the wrapped {@code Mono}, because some sources never wait and so allow this call
-     * on non-blocking threads.
+     * Delegates to the wrapped {@code Mono}. The inherited method fails on a non-blocking thread,
+     * whereas some sources, such as {@code Mono.fromCallable}, allow the call there.
      */
     @Override
     public @Nullable Object block() {

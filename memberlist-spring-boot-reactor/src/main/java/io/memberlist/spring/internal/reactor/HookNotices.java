@@ -17,7 +17,7 @@ final class HookNotices {
 
   private static final List<String> KNOWN_VERSIONS = List.of("3.7.", "3.8.", "3.9.");
 
-  /** The Reactor classes and fields that the hooks find by name, and would miss if renamed. */
+  /** Reactor classes and fields that the hooks find by name. A missing one causes a warning. */
   private static final List<String> KNOWN_NAMES =
       List.of(
           "FluxCallableOnAssembly",

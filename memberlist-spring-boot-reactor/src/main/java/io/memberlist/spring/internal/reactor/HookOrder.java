@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Hooks;
 
 /**
- * Reorders Reactor's hooks so that a given one runs first, for which Reactor has no API. A later
- * hook would see only the wrappers added by earlier ones, such as tracing agents, and not the
+ * Reorders Reactor's hooks so that a given one runs first, for which Reactor has no API. If it ran
+ * after another hook, such as a tracing agent's, it would see that hook's wrapper instead of the
  * operator.
  */
 final class HookOrder {

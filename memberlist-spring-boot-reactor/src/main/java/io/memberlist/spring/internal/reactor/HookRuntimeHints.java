@@ -8,7 +8,7 @@ import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.aot.hint.TypeReference;
 import org.springframework.util.ClassUtils;
 
-/** Registers the hooks' reflection hints for native images. Also runs if Reactor is absent. */
+/** Registers the hooks' reflection hints for native images. It must work without Reactor too. */
 final class HookRuntimeHints implements RuntimeHintsRegistrar {
 
   private static final String CONTINUATION = "kotlin.coroutines.Continuation";

@@ -11,8 +11,8 @@ import reactor.core.publisher.ParallelFlux;
 import reactor.core.publisher.Sinks;
 
 /**
- * Classifies Reactor's operators by how the hooks must wrap them. The operator classes are not
- * public, so they are matched by name; an unknown one counts as {@link #ENTRY}.
+ * Classifies Reactor's operators by how the hooks must wrap them. Most operator classes are not
+ * public, so those are matched by name; an unknown one counts as {@link #ENTRY}.
  */
 enum OperatorKind {
   /** A constant such as {@code Mono.just}. It is not wrapped, because Reactor checks its type. */
@@ -34,9 +34,9 @@ enum OperatorKind {
   PARALLEL,
 
   /**
-   * An operator such as {@code then}, whose chains Reactor merges into one operator unless a
-   * wrapper separates them. Without merging, repeating {@code all = all.then(save(row))} would
-   * overflow the stack.
+   * An operator such as {@code then}. It is usually not wrapped at assembly, so that Reactor can
+   * merge a chain of them into one operator. Without merging, repeating {@code all =
+   * all.then(save(row))} would overflow the stack.
    */
   FLATTENED,
 
@@ -168,8 +168,9 @@ enum OperatorKind {
 
   /**
    * Returns an operator's kind, looking through the wrappers of other hooks and of Reactor's debug
-   * mode. A Reactor operator that lacks its wrapper, because it was created before the hooks were
-   * installed, counts as {@link #HOT} unless it is {@link #CALLABLE} or {@link #PARALLEL}.
+   * mode. A Reactor operator of kind {@link #PASSING}, {@link #ENTRY}, {@link #BUILDER} or {@link
+   * #USING} counts as {@link #HOT} if it lacks its wrapper because it was created before the hooks
+   * were installed.
    */
   static OperatorKind ofAssembled(Publisher<?> operator) {
     if (HOOK_WRAPPERS.get(operator.getClass())) {

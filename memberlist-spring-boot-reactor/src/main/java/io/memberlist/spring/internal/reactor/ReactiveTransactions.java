@@ -48,9 +48,9 @@ final class ReactiveTransactions {
   }
 
   /**
-   * Returns the transaction if it is already tracked, or null. Unlike {@link #follow}, this
-   * registers nothing, because Spring briefly clears the synchronizations when it resumes a
-   * transaction.
+   * Returns the transaction if it is already tracked, or null. Unlike {@link #follow}, this never
+   * starts tracking. It is therefore safe while Spring resumes a transaction, when a tracked one
+   * briefly looks untracked.
    */
   static @Nullable FollowedTransaction registered(TransactionContext context) {
     synchronized (context) {
@@ -68,8 +68,8 @@ final class ReactiveTransactions {
   }
 
   /**
-   * Tracks a new transaction, and reports a savepoint if it is nested. Spring calls no listener
-   * when a nested transaction begins.
+   * Tracks a new transaction, and reports a savepoint if it is nested. A listener could not do
+   * this, because Spring calls none when a nested transaction begins.
    */
   static void begun(TransactionContext context, TransactionExecution transaction) {
     var followed = transaction.isNewTransaction() ? follow(context) : null;
@@ -93,9 +93,10 @@ final class ReactiveTransactions {
   }
 
   /**
-   * Finds a transaction manager that need not be a bean, and listens to it. Each step of a manager
-   * is a {@code flatMap} whose lambda captures the manager. The search for that lambda skips
-   * subscribers inserted by other hooks, such as Reactor's debug mode.
+   * Listens to the transaction manager that created a subscriber, even if the manager is not a
+   * bean. Spring's managers call {@code flatMap} with lambdas that capture the manager, so it is
+   * read from the subscriber's lambda. The search skips subscribers inserted by other hooks, such
+   * as Reactor's debug mode.
    */
   static void watchManagerOf(Subscriber<?> subscriber) {
     Object step = subscriber;
@@ -150,9 +151,9 @@ final class ReactiveTransactions {
     }
 
     /**
-     * Reports the commit now, because Spring skips {@code afterCompletion} if another {@code
-     * afterCommit} callback fails. Those callbacks also run outside the transaction, so their
-     * events would otherwise be sent first.
+     * Reports the commit without waiting for {@code afterCompletion}, which Spring skips if another
+     * {@code afterCommit} callback fails. This also sends the transaction's events before any that
+     * those callbacks publish.
      */
     @Override
     public Mono<Void> afterCommit() {
@@ -166,8 +167,9 @@ final class ReactiveTransactions {
   }
 
   /**
-   * Detects real commits and nested rollbacks, because Spring tells a reactive synchronization
-   * nothing about nested or participating transactions.
+   * Detects the database commit, and the rollback of a nested transaction. A reactive
+   * synchronization cannot, because Spring tells it nothing about nested or participating
+   * transactions.
    */
   private static final class Listener implements TransactionExecutionListener {
 

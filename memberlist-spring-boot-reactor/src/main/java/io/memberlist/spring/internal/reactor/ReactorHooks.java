@@ -51,7 +51,8 @@ public final class ReactorHooks {
   }
 
   /**
-   * Returns the observer of the caller's innermost transaction, or null if that is not reactive.
+   * Returns the observer of the caller's innermost transaction, or null if there is none or it is
+   * not reactive.
    *
    * @param blocking whether the thread also has a blocking transaction
    */

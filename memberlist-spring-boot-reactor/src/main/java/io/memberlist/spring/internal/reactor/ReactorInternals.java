@@ -100,15 +100,15 @@ final class ReactorInternals {
           source.set(operator, Entries.wrapIfFlow(flow));
         }
       } catch (IllegalAccessException e) {
-        // The Flow stays unwrapped. Subscribing in a transaction then logs a warning.
+        // The Flow stays unwrapped. Subscribing in a transaction may then log a warning.
       }
     }
     return operator;
   }
 
   /**
-   * Recreates a {@code Mono.zip} with wrapped sources, because it calls no hook for them and runs
-   * its combinator on their signals.
+   * Recreates a {@code Mono.zip} with wrapped sources, so that its combinator runs in the
+   * transaction. {@code zip} itself calls no hook for its sources.
    */
   @SuppressWarnings("unchecked")
   static Publisher<Object> withWrappedSources(Publisher<Object> operator) {

@@ -14,8 +14,8 @@ import reactor.core.publisher.Operators;
  * reach.
  *
  * <p>Outside a transaction, pass-through operators such as {@code map} usually run as they would
- * without the hooks. Operators where a signal can enter a pipeline are still intercepted, because a
- * pool or a shared {@code Mono} may resume them on a thread that is bound to another transaction.
+ * without the hooks. Most other operators are still intercepted, because a pool or a shared {@code
+ * Mono} may resume them on a thread that is bound to another transaction.
  */
 final class ReactorScope {
 
@@ -91,7 +91,10 @@ final class ReactorScope {
     return parent == OperatorKind.SCALAR || parent.isUnwrapped();
   }
 
-  /** Wraps, on subscription, the sources that were not wrapped at assembly. */
+  /**
+   * Wraps, on subscription, the sources that were not wrapped at assembly, except constants such as
+   * {@code Mono.just}.
+   */
   private static Publisher<Object> subscribed(Publisher<Object> source) {
     CallableSteps.beforeSubscribing(source);
     var kind = OperatorKind.ofAssembled(source);

@@ -11,9 +11,9 @@ final class ScopeFrames {
   private ScopeFrames() {}
 
   /**
-   * Returns whether a sink is emitting between the caller and the frame that bound the current
-   * transaction. The caller is then a subscriber of that sink and has no transaction, since it
-   * would otherwise have bound its own.
+   * Returns whether the stack shows that a sink began to emit after the current transaction was
+   * bound. That transaction then belongs to the emitting code, and not to the caller, which is one
+   * of the sink's subscribers.
    */
   static boolean isWithinSink() {
     return StackWalker.getInstance()

@@ -20,10 +20,7 @@ import reactor.util.context.Context;
  */
 class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscription<Object> {
 
-  /**
-   * The innermost {@code ScopedSubscriber} on this thread's stack, or null if it has no
-   * transaction.
-   */
+  /** The subscriber whose transaction is bound to this thread, or null if none is bound. */
   static final ThreadLocal<@Nullable ScopedSubscriber> CURRENT = new ThreadLocal<>();
 
   final CoreSubscriber<Object> actual;
@@ -51,8 +48,8 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
   }
 
   /**
-   * Caches the transaction before a final signal ends it. Code may still publish afterwards, in
-   * {@code doFinally} or when it keeps running after a time-out.
+   * Remembers the transaction before a signal such as {@code onComplete} ends it. Code may still
+   * publish an event afterwards, in {@code doFinally} or because it keeps running after a time-out.
    */
   private @Nullable FollowedTransaction rememberTransaction() {
     var followed = endedIn;
@@ -92,8 +89,8 @@ class ScopedSubscriber implements CoreSubscriber<Object>, Fuseable.QueueSubscrip
   }
 
   /**
-   * Binds the transaction to the thread, and returns the previous binding for {@link #restore}.
-   * Taking a lambda instead would triple a pipeline's stack depth.
+   * Binds the transaction to the thread, and returns the previous binding for {@link #restore}. A
+   * single method that took a lambda would triple a pipeline's stack depth.
    */
   private @Nullable ScopedSubscriber bind() {
     var outer = CURRENT.get();

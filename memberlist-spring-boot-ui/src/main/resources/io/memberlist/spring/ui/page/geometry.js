@@ -1,4 +1,4 @@
-/** Lays out the cluster picture. Positions follow from the sorted names, so they are stable between updates. */
+/** Lays out the cluster picture. Sorts the members by name, so that an ordinary update does not move them. */
 import { natural } from './names.js';
 
 const GOLDEN = 2.39996;
@@ -24,7 +24,10 @@ function evenly(count, rx, ry) {
   });
 }
 
-/** Returns 2 * count points on an ellipse: even indices for members, odd ones for a partition line. */
+/**
+ * Returns 2 * count points on an ellipse. Members take the even indices, so that a partition line can pass between two
+ * members at an odd one.
+ */
 function ellipse(count, cx, cy, rx, ry) {
   return evenly(2 * count, rx, ry).map((a) => ({ x: cx + rx * Math.cos(a), y: cy + ry * Math.sin(a) }));
 }
@@ -195,7 +198,7 @@ export function labels(plan, wanted, tiles = []) {
   return found;
 }
 
-/** Positions the unreachable seeds in a ring around the local member. */
+/** Positions the seeds in a ring around the local member, which has not joined yet. */
 export function seedPlaces(seeds, plan) {
   const places = ellipse(seeds.length, plan.width / 2, plan.height / 2, plan.width * 0.33, plan.height * 0.33);
   return seeds.map((seed, i) => [seed, places[2 * i]]);

@@ -24,7 +24,10 @@ function reversed(text) {
   return [...text].reverse().join('');
 }
 
-/** Returns a function that strips the prefix and suffix common to all `names`. */
+/**
+ * Returns a function that strips the prefix and suffix common to all `names`, cutting only at separators. If all names
+ * are short, it strips nothing.
+ */
 export function distinct(names) {
   if (names.length < 2 || names.every((name) => name.length <= SHORT)) return (name) => name;
   const begin = shared(names);

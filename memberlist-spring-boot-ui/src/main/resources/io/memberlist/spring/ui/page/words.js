@@ -159,9 +159,8 @@ function alone(state, now) {
 }
 
 /**
- * Returns the headline about membership. Screen readers announce it when `key` changes, and `about` lists the members
- * whose absence it reports. The order of priority is: a partition, many failures, suspicions, recent failures, a
- * flapping member, old failures.
+ * Returns the headline about membership, which names the most urgent trouble, if any. Screen readers announce it when
+ * the result's `key` changes. The result's `about` lists the members whose absence needs no further report.
  */
 function membership(state, now) {
   const members = [...state.everyone.values()];
@@ -211,7 +210,7 @@ const PROBLEMS = new Map([
   ['FALLING_BEHIND', ['suspect', 'instance', 'behind']], ['NO_REPORT', ['suspect', 'instance', 'without a report']],
 ]);
 
-/** The problems that a headline about an absent member already reports. */
+/** Problem codes that only say that a member is absent, which the membership headline may already report. */
 const ABSENCES = ['INSTANCE_FAILED', 'MEMBER_FAILED', 'NO_REPORT', 'NOT_JOINED'];
 
 export function problemTone(problems) {
@@ -251,7 +250,7 @@ function remarks(view) {
 
 /**
  * Returns the headline. Membership trouble takes priority over the problems that the server reports. The headline is
- * green only if there is neither. `more` is the ID of the section with details.
+ * green only if there is neither. The result's `more` is the ID of the page section with details.
  */
 export function verdict(state, now) {
   const members = membership(state, now);

@@ -15,7 +15,10 @@ function listed(names, noun) {
   return names.length > NAMES ? html`<details><summary>${plural(names.length, noun)}</summary>${safe(names.join(', '))}</details>` : safe(names.join(', '));
 }
 
-/** Renders cache clears with one row per cause, latest first, because one failure clears all caches. */
+/**
+ * Renders cache clears, latest first. Each cause has a row, rather than each cache, because one cause can clear all
+ * caches.
+ */
 function caches(view, ui, t) {
   if (!view.caches.length) return nothing;
   const clears = view.caches.flatMap(({ name, clears: own }) => own.map((clear) => ({ ...clear, name, why: `${clear.cause} ${clear.reason}` })))

@@ -12,7 +12,7 @@ function members(state) {
   return figure('figure-members', 'Members', (n.ALIVE + n.SUSPECT).toLocaleString('en'), more.join(', ') || 'nobody is missing');
 }
 
-/** Renders how long an update takes to reach all members: measured if they all run in this process, else estimated. */
+/** Renders how long an update takes to spread: measured if the server runs demo nodes, otherwise estimated. */
 function news(state) {
   const s = state.spread;
   const usual = state.expected ? `about ${(state.expected / 1000).toFixed(1)} s` : '–';

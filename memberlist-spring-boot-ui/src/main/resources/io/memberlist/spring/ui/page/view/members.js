@@ -53,7 +53,8 @@ const COLUMNS = [
 
 /**
  * Returns whether to show the protocol columns, such as address and ping time. They are always shown if the server
- * sends no overview of the instances. Otherwise the user chooses, and only the sample app shows them by default.
+ * sends no overview of the instances. Otherwise the user chooses, and by default they are shown only on a page with
+ * demo controls.
  */
 function showsNetwork(state, ui) {
   return !state.overview || (ui.network ?? Boolean(state.hello.controls));
@@ -80,7 +81,10 @@ function compare(a, b) {
   return natural(String(a), String(b));
 }
 
-/** Sorts and filters the rows. By default, problems come first, then this application's members. */
+/**
+ * Sorts and filters the rows. The default order is by state, worst first. Within a state, this application's members
+ * come first.
+ */
 function ordered(rows, state, ui) {
   const by = COLUMNS.find((column) => column.id === ui.sort.column)?.by;
   const own = rows.find(({ m }) => m.self)?.m.tags?.['boot.app'];

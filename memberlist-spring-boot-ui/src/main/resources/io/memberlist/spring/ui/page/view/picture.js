@@ -55,8 +55,8 @@ function knows(m, state, plan, t, ui) {
 }
 
 /**
- * Returns an alive member's problems, which its state does not show. Returns none during a replay, which shows the
- * past.
+ * Returns the problems that the server reports for an alive member, such as a failed job. Returns none during a replay,
+ * which shows the past.
  */
 function problems(m, state, ui) {
   return m.s === 'ALIVE' && !ui.replay ? problemsOf(state, m.n) : [];
@@ -132,7 +132,7 @@ function wall(plan) {
   return svg`<path class="cutline" d="M${a.x.toFixed(0)} ${a.y.toFixed(0)}L${b.x.toFixed(0)} ${b.y.toFixed(0)}" />`;
 }
 
-/** Renders the seeds and their join errors until one answers. */
+/** Renders the seeds and their join errors while this node is alone and has not joined. */
 function seeds(state, plan, t) {
   const join = state.join;
   if (plan.drawn.length !== 1 || !join || join.joined || !join.seeds?.length) return nothing;
