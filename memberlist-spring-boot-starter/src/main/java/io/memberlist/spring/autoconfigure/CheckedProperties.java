@@ -5,14 +5,14 @@ import io.memberlist.Internal;
 import java.util.List;
 
 /**
- * Properties that validate themselves. All beans of this type are checked before the node is
- * configured, so that a failed start lists every violation.
+ * Properties that validate themselves. The beans of this type are checked when the starter builds
+ * the node's configuration, so that one exception lists the violations of all of them.
  *
  * @hidden
  */
 @Internal
 public interface CheckedProperties {
 
-  /** Returns the violations, whose fields are full property names. */
+  /** Returns the violations. The {@code field} of each is the full name of a property. */
   List<Violation> violations();
 }

@@ -13,7 +13,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * Matches if a property names a file. It always matches during AOT processing, because the property
- * may be set at run time. The bean method must return null if no file is named then.
+ * may be set at run time. The bean method must therefore return null if the property is not set.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

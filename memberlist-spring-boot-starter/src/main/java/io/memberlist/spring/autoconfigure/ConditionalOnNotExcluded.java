@@ -9,8 +9,8 @@ import org.springframework.context.annotation.Conditional;
 
 /**
  * Matches unless the given auto-configuration is excluded. On a nested configuration, it lets users
- * disable just that part by excluding the given class. Without a value, it keeps the annotated
- * auto-configuration inactive if it is excluded but a deprecated one imports it.
+ * disable just that part by excluding the given class. Without a value, it checks the annotated
+ * class, so that its exclusion holds even if another configuration imports it.
  *
  * @hidden
  */

@@ -35,7 +35,8 @@ public final class EventQueue {
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
   /**
-   * Creates an event from its origin. Must not throw.
+   * Creates an event from its {@link EventOrigin}: the node, sequence number and time. Must not
+   * throw.
    *
    * @hidden
    */
@@ -80,7 +81,10 @@ public final class EventQueue {
     this.limit = limit;
   }
 
-  /** Adds a membership change, blocking the node's callback thread while the queue is full. */
+  /**
+   * Adds a membership change. If the queue is full, this first blocks the node's callback thread
+   * for up to {@link #MAX_WAIT}.
+   */
   void addChange(EventFactory event) {
     try {
       awaitAtMost(limit - 1, MAX_WAIT);

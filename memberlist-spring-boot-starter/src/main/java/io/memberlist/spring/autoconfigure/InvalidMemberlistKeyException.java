@@ -19,7 +19,7 @@ public final class InvalidMemberlistKeyException extends RuntimeException {
     this.problem = problem;
   }
 
-  /** Returns the full name of the property, with the index of a list entry. */
+  /** Returns the full name of the property, including the index if the key is in a list. */
   public String getProperty() {
     return property;
   }

@@ -4,7 +4,7 @@ import io.memberlist.ConfigException.Violation;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Thrown when {@code memberlist} properties are invalid. Reports all violations at once. */
+/** Thrown when {@code memberlist} properties are invalid. May report several violations. */
 public final class InvalidMemberlistPropertyException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -13,7 +13,7 @@ public final class InvalidMemberlistPropertyException extends RuntimeException {
   /**
    * Creates an exception for the given violations.
    *
-   * @param violations the violations, whose fields are full property names
+   * @param violations the violations; the {@code field} of each is the full name of a property
    */
   public InvalidMemberlistPropertyException(List<Violation> violations) {
     super(
@@ -23,7 +23,7 @@ public final class InvalidMemberlistPropertyException extends RuntimeException {
     this.violations = List.copyOf(violations);
   }
 
-  /** Returns the violations, whose fields are full property names. */
+  /** Returns the violations. The {@code field} of each is the full name of a property. */
   public List<Violation> getViolations() {
     return violations;
   }

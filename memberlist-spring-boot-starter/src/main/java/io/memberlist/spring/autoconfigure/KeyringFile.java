@@ -22,7 +22,8 @@ import org.springframework.util.ResourceUtils;
 
 /**
  * A keyring file in Serf's format, a JSON array of base64 strings with the primary key first. If
- * the file is writable, it is rewritten whenever the keys of the running node change.
+ * the file is writable, it is rewritten when the actuator endpoint or a key rotation changes the
+ * keys.
  *
  * @hidden
  */
@@ -116,7 +117,8 @@ public final class KeyringFile {
       if (!Files.isWritable(file)) {
         return false;
       }
-      synchronized (keyring) { // A rotation must not save newer keys between reading and writing.
+      // The lock keeps this write from overwriting newer keys that a key rotation has just saved.
+      synchronized (keyring) {
         WholeFile.write(file, json(keyring));
       }
       return true;
@@ -142,7 +144,7 @@ public final class KeyringFile {
     }
   }
 
-  /** Writes the keys. A failure is only logged, because the running node already has them. */
+  /** Writes the keys. A failure is only logged, because the running node already has the keys. */
   public void update(Keyring keyring) {
     try {
       if (!write(keyring)) {

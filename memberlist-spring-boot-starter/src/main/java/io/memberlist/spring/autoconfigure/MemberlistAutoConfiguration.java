@@ -216,7 +216,8 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
         ObjectProvider<MemberlistLifecycle> lifecycle,
         ObjectProvider<NodeDecorator> decorators,
         ConfigurableBeanFactory beans) {
-      // This is set early, because a @PostConstruct method may already publish a cluster event.
+      // Record the coming start now, so that a cluster event from a @PostConstruct method waits
+      // for the node to start.
       board.expectStart(properties.isAutoStartup());
       var complete =
           DelegateBeans.withStarterDelegates(

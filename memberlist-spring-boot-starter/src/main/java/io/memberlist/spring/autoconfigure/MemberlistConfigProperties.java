@@ -75,8 +75,9 @@ public abstract class MemberlistConfigProperties {
   private String bindAddr = "0.0.0.0";
 
   /**
-   * Port to listen on over UDP and TCP; 0 picks a free one. If this is not set, a free port is also
-   * picked when 7946 is in use and all seeds are loopback addresses with port 7946.
+   * Port to listen on over UDP and TCP; 0 picks a free one. If neither this nor advertise-port is
+   * set, a free port is also picked when 7946 is in use and the seeds are all loopback addresses
+   * with port 7946.
    */
   private int bindPort = 7946;
 
@@ -93,7 +94,7 @@ public abstract class MemberlistConfigProperties {
   /** Port at which other members reach this node. Default: the port that the node listens on. */
   private @Nullable Integer advertisePort;
 
-  /** Version of the protocol to speak, 1 to 5. Older versions are only for very old members. */
+  /** Version of the protocol to speak, 1 to 5. Version 1 is only for very old members. */
   private int protocolVersion = 2;
 
   /**
@@ -109,14 +110,14 @@ public abstract class MemberlistConfigProperties {
   private @Nullable Integer indirectChecks;
 
   /**
-   * Number of times each update is gossiped, per digit of the cluster size. Default: 4 (lan), 4
-   * (wan), 2 (local).
+   * Each update is gossiped this many times, multiplied by the number of digits in the cluster
+   * size. Default: 4 (lan), 4 (wan), 2 (local).
    */
   private @Nullable Integer retransmitMult;
 
   /**
-   * Time that a suspected member has to refute the suspicion, as a multiple of the probe interval.
-   * The time grows with the size of the cluster. Default: 4 (lan), 6 (wan), 3 (local).
+   * Minimum time that a suspected member has to refute the suspicion, as a multiple of the probe
+   * interval. The time grows with the size of the cluster. Default: 4 (lan), 6 (wan), 3 (local).
    */
   private @Nullable Integer suspicionMult;
 
@@ -124,8 +125,8 @@ public abstract class MemberlistConfigProperties {
   private int suspicionMaxTimeoutMult = 6;
 
   /**
-   * Time between exchanges of the whole member list with a random member; 0 for none. Default: 30s
-   * (lan), 60s (wan), 15s (local).
+   * Time between exchanges of the whole member list with a random member; 0 for none. It grows in
+   * clusters of more than 32 members. Default: 30s (lan), 60s (wan), 15s (local).
    */
   private @Nullable Duration pushPullInterval;
 
@@ -189,10 +190,13 @@ public abstract class MemberlistConfigProperties {
   /** File with the name servers and search domains for resolving the host names of seeds. */
   private String dnsConfigPath = "/etc/resolv.conf";
 
-  /** How many messages from UDP packets may wait in each queue before more are dropped. */
+  /**
+   * How many messages from UDP packets may wait in each of the node's receive queues before more
+   * are dropped.
+   */
   private int handoffQueueDepth = 1024;
 
-  /** Largest packet to send, 512B to 65507B. */
+  /** Size up to which UDP packets are filled with gossip, 512B to 65507B. */
   private DataSize udpBufferSize = DataSize.ofBytes(1400);
 
   /**
@@ -210,7 +214,7 @@ public abstract class MemberlistConfigProperties {
    */
   private List<String> cidrsAllowed = new ArrayList<>();
 
-  /** Tags to add to every meter. */
+  /** Tags to add to the meters that the starter registers. */
   private Map<String, String> metricLabels = new LinkedHashMap<>();
 
   /** Has no effect, because the gauge of the broadcast queue is always current. */
@@ -281,7 +285,8 @@ public abstract class MemberlistConfigProperties {
 
   public void setBindAddr(String bindAddr) {
     var address = SettingText.address(bindAddr);
-    this.bindAddr = address.isEmpty() ? "0.0.0.0" : address; // empty if a variable is unset
+    // The value is empty if it comes from an environment variable without a value.
+    this.bindAddr = address.isEmpty() ? "0.0.0.0" : address;
   }
 
   public int getBindPort() {

@@ -39,8 +39,8 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Publishes membership changes as application events, one at a time and in order, on a dedicated
- * thread. Events are queued until listeners are registered, and those that occur before shutdown
- * are still delivered.
+ * thread. Events are queued until this publisher starts. When it stops, it goes on delivering the
+ * queued events for up to 2 seconds.
  */
 public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate, SmartLifecycle {
 
@@ -52,7 +52,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
   private final ApplicationEventPublisher publisher;
   private final EventQueue queue;
 
-  /** The last published state of each member, by name, kept until the member is reaped. */
+  /** The last state that the node reported for each member, by name. Reaped members are removed. */
   private final Map<String, Published> lastPublished = new ConcurrentHashMap<>();
 
   private final AtomicLong messageSequence = new AtomicLong();
@@ -63,7 +63,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
   /**
    * Creates a publisher, which delivers no events until it is started.
    *
-   * @param memberlist source of the events, resolved only when one is delivered
+   * @param memberlist source of the events, resolved only when it is needed
    * @param publisher usually the application context
    * @param queue the events awaiting delivery
    */
@@ -194,8 +194,8 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
   }
 
   /**
-   * Waits until listeners have processed all events so far. Intended for tests. Returns immediately
-   * if called from a listener.
+   * Waits until listeners have processed all events so far. Intended for tests. Returns true at
+   * once if a listener calls it on the delivery thread.
    *
    * @return false if the wait timed out or the calling thread was interrupted
    */
@@ -277,7 +277,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
         } catch (InterruptedException e) {
           // Either a listener left the interrupt flag set, or drainAndStop() has set abandoned.
         } catch (Throwable e) {
-          // Logging the failure has failed too, for lack of memory. Go on with the next event.
+          // Even logging a listener's failure can throw if memory is short. Keep delivering.
         }
       }
     }

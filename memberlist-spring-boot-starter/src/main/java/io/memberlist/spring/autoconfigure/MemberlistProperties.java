@@ -42,7 +42,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   private boolean restart = true;
 
   /**
-   * Whether the node runs alone, regardless of other settings: it listens on a free loopback port
+   * Whether the node runs alone, regardless of other properties: it listens on a free loopback port
    * and joins no cluster. Intended for an application's tests.
    */
   private boolean standalone;
@@ -54,7 +54,10 @@ public class MemberlistProperties extends MemberlistConfigProperties {
    */
   private boolean trustedNetwork;
 
-  /** Tags of this node, announced to all members in Serf's encoding: at most 512 bytes. */
+  /**
+   * Tags of this node, announced to all members in Serf's encoding: at most 512 bytes together with
+   * the starter's own tags.
+   */
   private Map<String, String> tags = new LinkedHashMap<>();
 
   private final Encryption encryption = new Encryption();
@@ -192,7 +195,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
 
     /**
      * File that holds the keys as a JSON array of base64 strings, primary key first. It is
-     * rewritten when keys are added, used or removed while the node runs. Default: none.
+     * rewritten when the actuator endpoint or a key rotation changes the keys. Default: none.
      */
     private @Nullable Resource keyringFile;
 
@@ -229,7 +232,10 @@ public class MemberlistProperties extends MemberlistConfigProperties {
 
     private List<String> typedSeeds = List.of();
 
-    /** Whether startup waits for the first successful join, and fails without one. */
+    /**
+     * Whether startup waits for the first successful join, and fails without one. A node that is
+     * its own only seed starts anyway.
+     */
     private boolean failFast = false;
 
     /** How long startup waits with fail-fast. */
@@ -239,8 +245,9 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     private int minSeeds = 1;
 
     /**
-     * Whether the node notifies the other members directly when it joins or leaves, and exchanges
-     * member lists again a second or two after joining, so that no member is missed.
+     * Whether the node exchanges member lists again shortly after joining, to catch members that it
+     * missed. In clusters of up to 128 members, it also notifies each member directly when it joins
+     * or leaves.
      */
     private boolean resync = true;
 
@@ -308,7 +315,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
       /** Factor by which the pause grows after each failed attempt. */
       private double multiplier = 2.0;
 
-      /** Maximum pause between attempts. */
+      /** Maximum pause between attempts, before jitter is applied. */
       private Duration maxDelay = Duration.ofSeconds(30);
 
       /** Each pause varies at random by up to this much. */

@@ -4,7 +4,8 @@ import io.memberlist.Internal;
 import io.memberlist.broadcast.TransmitLimitedQueue;
 
 /**
- * Sends and receives user messages through the node, unless a Delegate bean handles them.
+ * Sends and receives user messages through the node. By default, a Delegate bean replaces this
+ * handler.
  *
  * @hidden
  */
@@ -18,10 +19,13 @@ public interface NodeMessages {
    */
   boolean handle(byte[] message);
 
-  /** Returns the queue that supplies all messages to be gossiped. */
+  /** Returns the queue of the messages that this handler wants gossiped. */
   TransmitLimitedQueue broadcastQueue();
 
-  /** Returns whether {@link #handle} is offered each message before a Delegate bean gets it. */
+  /**
+   * Returns whether this handler stays in use if the application has a Delegate bean. It is then
+   * offered each message before that bean.
+   */
   default boolean worksBesideDelegate() {
     return false;
   }

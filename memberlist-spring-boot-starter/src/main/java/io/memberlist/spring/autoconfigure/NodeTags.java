@@ -118,8 +118,8 @@ public final class NodeTags {
   }
 
   /**
-   * Schedules the warning at the first unannounced change, and cancels it once no such change
-   * remains.
+   * Schedules a warning when the application changes a tag without announcing it, and cancels the
+   * warning once no such change remains.
    */
   private void updateWarning() {
     boolean announced = accepted == null || accepted.equals(application);
@@ -131,7 +131,7 @@ public final class NodeTags {
         timers = timers != null ? timers : watched.channel("memberlist.tags", ChannelHandler.NONE);
         warning = timers.schedule(Duration.ofSeconds(30), this::warnOnce);
       } catch (IllegalStateException | UnsupportedOperationException e) {
-        watched = null; // A decorated node may offer no channels.
+        watched = null; // Skip the warning: its timer needs a channel, which this node lacks.
       }
     }
   }
@@ -196,7 +196,7 @@ public final class NodeTags {
 
   /**
    * Checks that the tags fit into the metadata, including the tag that is added while the
-   * application refuses traffic.
+   * application refuses traffic, but not those set by {@link #announceIfRoom}.
    *
    * @throws NodeMetadataException if they do not
    */
@@ -212,7 +212,7 @@ public final class NodeTags {
     return new LinkedHashMap<>(application);
   }
 
-  /** Returns a copy of all tags. Application tags take precedence. */
+  /** Returns a copy of the tags to announce. Application tags take precedence. */
   public synchronized Map<String, String> all() {
     var all = new LinkedHashMap<>(starter);
     all.putAll(application);
@@ -263,7 +263,7 @@ public final class NodeTags {
     }
   }
 
-  /** Returns whether a Delegate bean supplies the node's metadata, so no tags are announced. */
+  /** Returns whether a Delegate bean supplies the node's metadata in place of these tags. */
   public boolean replacedByDelegate() {
     return replaced;
   }

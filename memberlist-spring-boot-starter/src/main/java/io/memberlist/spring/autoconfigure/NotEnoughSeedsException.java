@@ -21,7 +21,7 @@ public final class NotEnoughSeedsException extends MemberlistException {
    * Creates an exception for the given outcome of a join.
    *
    * @param answered the number of addresses that responded
-   * @param wanted the number of responses required
+   * @param wanted the number of other members required
    * @param failures the failures of the other seeds
    */
   public NotEnoughSeedsException(int answered, int wanted, List<SeedFailure> failures) {
@@ -39,12 +39,12 @@ public final class NotEnoughSeedsException extends MemberlistException {
     return answered;
   }
 
-  /** Returns the number of responses required. */
+  /** Returns the number of other members required: {@code memberlist.join.min-seeds}. */
   public int getWanted() {
     return wanted;
   }
 
-  /** Returns the failures of the seeds that did not respond. */
+  /** Returns the failures of the seeds that could not be joined. */
   public List<SeedFailure> getFailures() {
     return failures;
   }

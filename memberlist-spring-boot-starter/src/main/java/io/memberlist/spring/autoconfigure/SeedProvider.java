@@ -8,13 +8,14 @@ import java.util.List;
  * member has left, failed or become suspect.
  *
  * <p>Each result replaces the earlier ones, because another cluster may reuse the address of a
- * former seed. An exception or an empty list may indicate an outage, so it removes no earlier seed.
+ * former seed. An exception or an empty list may indicate an outage, so the node then keeps the
+ * seeds that it used to join.
  */
 @FunctionalInterface
 public interface SeedProvider {
 
   /**
-   * Returns the currently known seeds. Called on the joining thread. It may block, but needs a
+   * Returns the currently known seeds. Called on various threads. It may block, but needs a
    * timeout, because no seed is tried until it returns, not even a configured one.
    *
    * @return members, {@code [name/]host[:port]}; may be empty

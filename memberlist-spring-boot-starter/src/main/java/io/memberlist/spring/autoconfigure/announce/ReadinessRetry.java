@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Retries starting a {@link ReadinessGroup} whose thread could not be created. It uses a timer of
- * one of the node's channels, which waits if no worker thread is available.
+ * Retries starting a {@link ReadinessGroup} whose thread could not be created. It uses a channel's
+ * timer, because that timer waits for a worker thread instead of failing.
  */
 final class ReadinessRetry {
 
@@ -21,8 +21,8 @@ final class ReadinessRetry {
   private volatile @Nullable Channel timers;
 
   /**
-   * Schedules the attempt after a pause. The caller must not hold a monitor, because a simulated
-   * node takes the simulator's lock here.
+   * Schedules the attempt after a pause. The caller must not hold a monitor, because that could
+   * deadlock with the simulator's lock, which a simulated node takes here.
    */
   void schedule(Memberlist node, Runnable attempt) {
     try {

@@ -28,9 +28,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Auto-configuration for working with the rest of Spring Cloud: another service registry, a refresh
- * of the properties, and a missing load balancer. It is ordered last, so that its conditions see
- * Spring Cloud's beans.
+ * Auto-configuration that shares this instance's status with another service registry, reacts to
+ * refreshed properties, and warns of a missing load balancer. It is ordered last, so that its
+ * conditions see Spring Cloud's beans.
  */
 @AutoConfiguration(after = MemberlistInstancesAutoConfiguration.class)
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)

@@ -80,8 +80,8 @@ public final class MemberlistInstancesAutoConfiguration {
   }
 
   /**
-   * Creates a fallback registration. Another registry's takes precedence, because Spring Cloud
-   * expects only one.
+   * Creates a fallback registration. That of another registry, such as Eureka, takes precedence,
+   * because Spring Cloud expects only one {@link Registration} bean.
    */
   @Bean
   @Fallback

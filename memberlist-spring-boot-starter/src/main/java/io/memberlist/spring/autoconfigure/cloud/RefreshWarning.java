@@ -86,7 +86,7 @@ final class RefreshWarning
     try {
       return values(Binder.get(environment).bindOrCreate("memberlist", MemberlistProperties.class));
     } catch (BindException e) {
-      return previous; // Spring Cloud reports this when it rebinds the properties.
+      return previous; // Spring Cloud reports the invalid value when it rebinds the properties.
     }
   }
 

@@ -26,7 +26,7 @@ final class EventTypesAotProcessor implements BeanRegistrationAotProcessor {
     if (!name.equals(MemberlistClusterEventsAutoConfiguration.TYPES)
         || bean.resolveInstantiationDescriptor().executable().getDeclaringClass()
             != MemberlistClusterEventsAutoConfiguration.Events.class) {
-      return null; // This is another bean, or the application's replacement for ours.
+      return null; // The bean is not the starter's own ClusterEventTypes.
     }
     var types = bean.getBeanFactory().getBean(name, ClusterEventTypes.class).all();
     return BeanRegistrationAotContribution.withCustomCodeFragments(

@@ -75,8 +75,8 @@ public final class MemberlistCacheEvictionAutoConfiguration {
   static class Caches {
 
     /**
-     * Binds its properties directly and looks up other beans lazily, because a post-processor is
-     * created before them.
+     * Creates the bean, which is a post-processor and so is created before ordinary beans. It
+     * therefore binds its properties directly and looks up other beans lazily.
      */
     @Bean
     @ConditionalOnMissingBean

@@ -65,8 +65,8 @@ public final class MemberlistClusterEventsAutoConfiguration {
   static class Events {
 
     /**
-     * Binds its property directly, because AOT processing creates this bean without binding any
-     * properties bean.
+     * Creates the registry of event types. Binds {@code base-packages} directly, because AOT
+     * processing creates this bean without binding any properties bean.
      */
     @Bean(TYPES)
     @Lazy
@@ -137,8 +137,8 @@ public final class MemberlistClusterEventsAutoConfiguration {
     }
 
     /**
-     * Looks up {@link ClusterEvents}, because injecting it can trigger the installation of the
-     * Reactor hooks, which this publisher does not need.
+     * Creates the reactive publisher. Looks {@link ClusterEvents} up, because injecting that bean
+     * can install global Reactor hooks that only the blocking publisher needs.
      */
     @Bean
     @Lazy

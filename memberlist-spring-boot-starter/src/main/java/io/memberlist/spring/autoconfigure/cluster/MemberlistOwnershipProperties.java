@@ -18,8 +18,8 @@ public class MemberlistOwnershipProperties {
   private Duration takeoverDelay = Duration.ofSeconds(1);
 
   /**
-   * Minimum number of instances, this one included, that must be reachable for it to own keys. If
-   * this is more than half of all instances, only one side of a partition can own keys.
+   * Minimum number of instances, itself included, that an instance must reach to own keys. If this
+   * is more than half of all instances, only one side of a partition can own keys.
    */
   private int minMembers = 1;
 

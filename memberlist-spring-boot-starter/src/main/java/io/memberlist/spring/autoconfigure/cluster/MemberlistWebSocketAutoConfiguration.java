@@ -32,8 +32,8 @@ public final class MemberlistWebSocketAutoConfiguration {
 
   /**
    * Creates the relay, or returns null if it is disabled. The property is checked again here so
-   * that an AOT-built application can disable the relay at run time. Otherwise it could not start
-   * without an encryption key.
+   * that an AOT-built application can disable the relay at run time. With the relay, an application
+   * needs an encryption key or a trusted network to start.
    */
   @Bean
   @Lazy(false)

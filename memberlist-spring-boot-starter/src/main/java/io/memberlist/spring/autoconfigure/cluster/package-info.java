@@ -1,5 +1,5 @@
 /**
- * Auto-configuration for cluster events and the coordinator, controlled by properties.
+ * Auto-configuration for the features that span the instances of a cluster.
  *
  * <p>{@link io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration}
  * configures cluster events from {@link

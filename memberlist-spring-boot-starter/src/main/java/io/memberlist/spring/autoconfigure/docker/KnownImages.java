@@ -6,7 +6,10 @@ import java.util.Map;
 /** The container images whose clusters a node can join, and their gossip ports. */
 final class KnownImages {
 
-  /** The label value or connection name that marks any container as a member. */
+  /**
+   * Marks a container of any image as a member, when used as its Docker Compose service-connection
+   * label or its {@code @ServiceConnection} name.
+   */
   static final String CONNECTION = "memberlist";
 
   /** The suffix of Serf's image. */

@@ -34,8 +34,8 @@ final class MemberlistContainerConnectionDetailsFactory
 
   /**
    * Returns the connection name, which defaults to the image without registry and tag. It is read
-   * by reflection because the source can only compare whole names, whereas known images are matched
-   * by suffix.
+   * by reflection because {@code ContainerConnectionSource} can only compare whole names, whereas
+   * known images are matched by suffix.
    */
   private static @Nullable String name(ContainerConnectionSource<?> source) {
     var getter = ReflectionUtils.findMethod(ContainerConnectionSource.class, "getConnectionName");

@@ -21,8 +21,8 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Uses a Docker Compose service as a seed if it is a Serf agent or has the label {@code
  * org.springframework.boot.service-connection=memberlist}. Consul and Alertmanager need the label,
- * because they usually run for another purpose. The service must publish its UDP port under the
- * same number and advertise the host's address.
+ * because they usually run for another purpose. The service must publish its gossip port under the
+ * same number for TCP and UDP, and advertise the host's address.
  */
 final class MemberlistDockerComposeConnectionDetailsFactory
     extends DockerComposeConnectionDetailsFactory<MemberlistConnectionDetails> {

@@ -16,8 +16,9 @@ import org.springframework.context.annotation.Bean;
 
 /**
  * Auto-configuration for the node's health indicator, unless {@code
- * management.health.memberlist.enabled} is false. Multiple nodes are identified by bean name. If
- * the starter is disabled, the indicator reports unknown, as a health group may still refer to it.
+ * management.health.memberlist.enabled} is false. With several nodes, each gets an indicator named
+ * after its bean. If the starter is disabled, the indicator reports unknown, as a health group may
+ * still refer to it.
  */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 // The class is given by name, because reflection drops an annotation if its class is missing.

@@ -51,7 +51,10 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
 
   private @Nullable ScheduledExecutorService worker;
 
-  /** The row whose write {@link #seeds()} last waited for. It waits only once for each row. */
+  /**
+   * The last row that {@link #seeds()} waited to have written, kept so that it does not wait for
+   * the same row again.
+   */
   private @Nullable Row awaited;
 
   private volatile @Nullable Row written;

@@ -201,7 +201,8 @@ final class SeedTable {
     try {
       return now(connection);
     } catch (SQLException e) {
-      if (e.getSQLState() != null && !isRefusal(e)) { // SQLite reports no SQLSTATE.
+      // An error without an SQLSTATE may also mean a missing table, because SQLite reports none.
+      if (e.getSQLState() != null && !isRefusal(e)) {
         throw e;
       }
       if (!mayCreate(connection)) {

@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.ListableBeanFactory;
 
 /**
- * Registers the meters of cluster events and of the coordinator, and removes them when the context
- * closes.
+ * Registers the meters of cluster events, the coordinator and discovery, and removes them when the
+ * context closes.
  */
 final class ClusterMeters implements MeterBinder, AutoCloseable {
 

@@ -15,7 +15,8 @@ import org.springframework.beans.factory.ListableBeanFactory;
 
 /**
  * Registers the meters of every {@link Memberlist} bean, tagged with the bean's name. Timers are
- * recorded only for the auto-configured node. The meters are removed when the context closes.
+ * recorded only for a node that uses the starter's {@code Config} bean. The meters are removed when
+ * the context closes.
  */
 final class NodeMeters
     implements MeterBinder, MetricsListener, AutoCloseable, AopInfrastructureBean {
