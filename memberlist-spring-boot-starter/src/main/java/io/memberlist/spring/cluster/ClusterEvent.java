@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks an application event type that {@link ClusterEventPublisher} delivers to all members. Only
- * types with this annotation are ever read from the network.
+ * types with this annotation are accepted as events from the network.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,6 +1,9 @@
 package io.memberlist.spring.cluster;
 
-/** Serializes and deserializes cluster events. The first bean that supports a type is used. */
+/**
+ * Serializes and deserializes cluster events. The first bean that supports a type writes it, and a
+ * receiver reads it with its codec of the same name.
+ */
 public interface ClusterEventCodec {
 
   /** Returns the name that identifies this codec to receivers. */

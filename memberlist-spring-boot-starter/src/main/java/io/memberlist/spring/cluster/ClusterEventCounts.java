@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Counts the cluster events on this node by outcome. Thread-safe.
+ * Counts the cluster events on this node by outcome. Cache evictions count as events. Thread-safe.
  *
  * @hidden
  */
@@ -30,7 +30,7 @@ public final class ClusterEventCounts {
     INVALID,
     /** The event could not be sent to a member, or the outcome of its transaction is unknown. */
     UNSENT,
-    /** The event was dropped because a queue was full, or this instance stopped first. */
+    /** The event was dropped because a queue was full, or this instance stopped before delivery. */
     DROPPED,
     /**
      * The listeners were told that events may have been missed. Counts those notices, not events.

@@ -15,12 +15,13 @@ public interface ClusterEventPublisher {
    * the outcome is unknown. Detecting a reactive transaction requires deprecated Reactor hooks that
    * affect the whole JVM, so use {@link ReactiveClusterEventPublisher} in reactive code.
    *
-   * <p>While the application starts, the event is kept until the node has first tried to join.
+   * <p>An event that is published during startup, before the node runs, is kept until the node has
+   * first tried to join.
    *
    * @param event an instance of a type annotated with {@link ClusterEvent}
    * @return the id that receivers see
-   * @throws IllegalArgumentException if the type is not declared, no codec supports it, or the
-   *     event is too large
+   * @throws IllegalArgumentException if the type lacks that annotation, no codec supports it, or
+   *     the event is too large
    * @throws IllegalStateException if the node has been stopped, or has yet to be started manually
    */
   String publish(Object event);
@@ -46,8 +47,8 @@ public interface ClusterEventPublisher {
    * Returns a publisher whose events go only to the instances of one application, including this
    * instance if it is one of them.
    *
-   * <p>If the application has no instance, an event counts as {@code unsent}, as described for
-   * {@link #to(Node)}.
+   * <p>If the application is known to have no instance, an event counts as {@code unsent}, as
+   * described for {@link #to(Node)}.
    *
    * @param application its {@code spring.application.name}, or the {@code
    *     memberlist.discovery.service-id} that replaces it; case is ignored

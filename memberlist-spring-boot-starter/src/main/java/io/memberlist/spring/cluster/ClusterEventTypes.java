@@ -19,8 +19,9 @@ import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.util.ClassUtils;
 
 /**
- * The registry of event types that may be read from the network, keyed by wire name. No other type
- * is ever instantiated from a peer's data, and class names are never transmitted.
+ * The registry of event types that may be read from the network, keyed by wire name. A peer cannot
+ * make this instance read any other type as an event, because events are never identified by class
+ * name.
  *
  * @hidden
  */
@@ -80,8 +81,8 @@ public final class ClusterEventTypes {
    *
    * @param beans the application context or its bean factory
    * @param classLoader the application's class loader
-   * @param packages the packages to scan if a listener accepts types that it does not name, such as
-   *     a listener for any object
+   * @param packages the packages to scan if a listener accepts a type that may have subtypes, such
+   *     as {@code Object}
    * @param only whether to exclude types outside those packages
    */
   public static ClusterEventTypes heardIn(
@@ -108,7 +109,8 @@ public final class ClusterEventTypes {
   }
 
   /**
-   * Registers a type that this instance publishes, because other members may send it too.
+   * Registers a type that this instance publishes, because other members may send it too. Does
+   * nothing if the registry has a fixed set of types, or excludes the type's package.
    *
    * @throws IllegalStateException if another type has the same name
    */
@@ -128,7 +130,7 @@ public final class ClusterEventTypes {
 
   /**
    * Returns the types known so far. Unlike {@link #all}, this scans the packages only if a listener
-   * accepts types that it does not name.
+   * accepts a type that may have subtypes, such as {@code Object}.
    */
   public Stream<Class<?>> known() {
     search("");
@@ -137,7 +139,7 @@ public final class ClusterEventTypes {
 
   /**
    * Searches for the type with this name, or for all types if it is null. The packages are scanned
-   * at most once, and the listeners are inspected again only after one was added.
+   * at most once, and the listeners are inspected again only if their number has changed.
    */
   private synchronized void search(@Nullable String name) {
     if (search == null) {

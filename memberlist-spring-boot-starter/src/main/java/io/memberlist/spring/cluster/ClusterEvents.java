@@ -83,8 +83,8 @@ public final class ClusterEvents
    * Creates an instance without sending or receiving anything.
    *
    * @param memberlist the node; looked up for every event
-   * @param types the types that may be received; looked up once, at the first event
-   * @param codecs the codecs, in order of preference; looked up once, at the first event
+   * @param types the types that may be received; looked up once, when first needed
+   * @param codecs the codecs, in order of preference; looked up once, when first needed
    * @param options the maximum event size, and the limits for older versions without channels
    * @param locally whether events published here are also delivered to local listeners
    * @param publisher publishes received events
@@ -165,7 +165,7 @@ public final class ClusterEvents
   }
 
   /**
-   * Creates an instance that looks up the types and codecs at the first event.
+   * Creates an instance that looks up the types and codecs when they are first needed.
    *
    * @deprecated {@code background} is not used; call the constructor without it
    */
@@ -187,8 +187,8 @@ public final class ClusterEvents
     parts.listeners().hold();
     if (publisher instanceof ConfigurableApplicationContext context && context.isActive()) {
       context.addApplicationListener(new LocalOnlyWarning(parts.listeners()));
-      // Hook Reactor now: a bean that injects the publisher may build a pipeline in its
-      // constructor.
+      // Install the Reactor hooks now, because they detect transactions only in pipelines built
+      // later, and a bean that injects the publisher may build one in its constructor.
       var beans = context.getBeanFactory();
       transactions.hookReactor(beans, () -> PublisherUsers.areDeclaredIn(beans));
     }
@@ -279,8 +279,8 @@ public final class ClusterEvents
     var open = connection.channel();
     var bytes = writer.encode(message, open.node().config().channelBacklogBytes());
     sourceWarning.check(event, bytes);
-    // isStartExpected turns false only after the attempt to start the node. Checking it first
-    // ensures that no event is rejected during startup.
+    // Read isStartExpected before the status. It stays true until the starter has tried to start
+    // the node, so a node that is about to start is never mistaken for a stopped one.
     if (!parts.start().get().isStartExpected()
         && open.node().status() == Memberlist.Status.STOPPED) {
       throw new IllegalStateException(
@@ -364,14 +364,17 @@ public final class ClusterEvents
     }
   }
 
-  /** Returns whether a member without channels is a Spring application, not a Go program. */
+  /**
+   * Returns whether a member whose version has no channels should get events. By default it should
+   * if it seems to be a Spring application rather than a Go program.
+   */
   boolean isOldApplication(Node member) {
     return parts.old().isApplication(member, memberlist.get());
   }
 
   /**
-   * Sends an event at once, outside any transaction, to a member whose version has no channels. It
-   * blocks only while the node shuts down.
+   * Queues an event for a member whose version has no channels, without waiting for a transaction.
+   * It blocks only while the node shuts down.
    */
   void sendToOldMember(Node member, Object event) {
     var message = writer.write(event, EventMessage.ALL);

@@ -8,11 +8,11 @@ import org.springframework.context.ApplicationEvent;
  * Published when this instance may have missed cluster events of another member. It is delivered in
  * order with that member's events, so a listener can reload whatever those events keep up to date.
  *
- * <p>{@link Gap.Cause#SENDER_FAILED} is also reported for a member that has never published,
- * because its first event may have been lost with it. That applies to members that look like an
- * application with the starter: they have the tag {@code boot.app}, or tags with the same names as
- * this instance. The failure of any other member is reported only if some instance has received an
- * event from it.
+ * <p>If this application can receive cluster events, {@link Gap.Cause#SENDER_FAILED} is reported
+ * even for a failed member from which no event has arrived, because its first one may have been
+ * lost. That applies to members that look like an application with the starter: they have the tag
+ * {@code boot.app}, or tags with the same names as this instance. The failure of any other member
+ * is reported only if some instance has received an event from it.
  */
 public final class ClusterEventsMissedEvent extends ApplicationEvent {
   private static final long serialVersionUID = 1L;

@@ -69,8 +69,9 @@ public sealed class JsonClusterEventCodec implements ClusterEventCodec
    * application can read.
    *
    * @param body the event as written by {@link #write}
-   * @return an empty array if {@code body} already is the common form; null if that form would lose
-   *     data, or if the application serializes a {@code Node} in the event in its own way
+   * @return an empty array if {@code body} already is the common form; null if that form cannot be
+   *     written or would lose data, or if the application serializes a {@code Node} in the event in
+   *     its own way
    */
   public byte @Nullable [] common(Object event, byte[] body) {
     if (standard == null) {
@@ -85,7 +86,8 @@ public sealed class JsonClusterEventCodec implements ClusterEventCodec
       if (!whole || Arrays.equals(common, body)) {
         return whole ? THE_SAME : null;
       }
-      // Keep the application's own JSON for a Node, partly because older versions read only that.
+      // The application's mapper counts fewer nodes if it has its own serializer for Node. Then
+      // send only that mapper's JSON, partly because older versions read no other.
       int nodes = standard.get().countNodes(event);
       return nodes > 0 && mapper.get().countNodes(event) < nodes ? null : common;
     } catch (RuntimeException | StackOverflowError e) {

@@ -20,7 +20,7 @@ public final class LocalClients {
 
   private LocalClients() {}
 
-  /** Returns new headers for one call of a {@code SimpMessagingTemplate}. */
+  /** Returns headers that keep a message local. They are mutable, so get new ones for each send. */
   public static MessageHeaders only() {
     var headers = SimpMessageHeaderAccessor.create(SimpMessageType.MESSAGE);
     headers.setHeader(HEADER, true);

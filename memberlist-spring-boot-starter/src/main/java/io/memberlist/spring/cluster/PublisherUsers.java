@@ -48,8 +48,8 @@ final class PublisherUsers {
   }
 
   /**
-   * Returns whether the type is the publisher or has it as a type argument. That covers providers,
-   * for which Spring records no dependency.
+   * Returns whether the type is the publisher or has it as a type argument. That covers an injected
+   * {@code ObjectProvider}, which Spring does not record as a dependency on the publisher.
    */
   private static boolean isPublisher(Type type) {
     if (type instanceof ParameterizedType generic) {

@@ -28,7 +28,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * Explains why the node could not be configured, started or, with {@code fail-fast}, joined. The
- * analysis names the problem, where the property was set, and the remedy.
+ * analysis names the problem and the remedy, and often where the property was set.
  */
 final class MemberlistFailureAnalyzer implements FailureAnalyzer {
 

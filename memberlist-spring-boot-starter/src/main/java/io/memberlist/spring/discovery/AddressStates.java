@@ -89,8 +89,8 @@ final class AddressStates {
 
   /**
    * Returns the entries to try when no other remains: those that merely stopped answering gossip.
-   * If there are none, returns the one that departed longest ago (over 5 s), because a process
-   * without the starter may now use its address.
+   * If there are none, returns the one that departed longest ago, if that was over 5 s ago, because
+   * a process without the starter may now use its address.
    */
   List<ServiceInstance> doubtful(List<ServiceInstance> entries) {
     var silent = entries.stream().filter(entry -> isSilent(Addresses.of(entry))).toList();

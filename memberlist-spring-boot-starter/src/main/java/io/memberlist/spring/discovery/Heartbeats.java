@@ -27,10 +27,10 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
- * Notifies Spring Cloud when the discovered instances change. Publishes at most one event per 100
- * ms and never drops the last change. Stays idle until {@link HeartbeatEvent} has a listener. It
- * also passes suspicions and departures on to {@link Instances}, which would miss those that happen
- * between two lookups.
+ * Notifies Spring Cloud when the discovered instances change. Publishes at most one {@link
+ * HeartbeatEvent} per 100 ms, provided that event has a listener, and never drops the last change.
+ * It also passes suspicions and departures on to {@link Instances}, which would miss those that
+ * happen between two lookups.
  *
  * @hidden
  */
@@ -43,8 +43,8 @@ public final class Heartbeats
   private static final long MIN_INTERVAL_MILLIS = 100;
 
   /**
-   * How often to refresh the list for monitoring tools. A failed instance expires from that list
-   * without any event.
+   * How often to check for changes if the discovery clients also list failed instances. Such an
+   * instance drops out of the list after a while, without any event.
    */
   private static final long EXPIRY_CHECK_SECONDS = 10;
 
@@ -60,8 +60,8 @@ public final class Heartbeats
   private Map<String, List<MemberlistServiceInstance>> lastPublished = Map.of();
 
   /**
-   * The value of the last heartbeat, which the next one must not repeat. Confined to the timer's
-   * thread.
+   * The value of the last heartbeat. Spring Cloud takes a repeated value to mean that nothing has
+   * changed. Confined to the timer's thread.
    */
   private long lastValue = -1;
 
@@ -145,8 +145,8 @@ public final class Heartbeats
   }
 
   /**
-   * A registration event that reads the node's configuration only on demand. A call from the event
-   * thread would corrupt the stubbing of a test's spy on the node.
+   * A registration event that reads the node's configuration only on demand. A test may wrap the
+   * node in a Mockito spy, and a call from the event thread could corrupt a stubbing in progress.
    */
   @JsonIncludeProperties("timestamp") // the other properties expose the encryption key
   private static final class LazyRegisteredEvent<T> extends InstanceRegisteredEvent<T> {

@@ -40,7 +40,7 @@ public final class MemberlistDiscoveryClient implements DiscoveryClient, AopInfr
   /**
    * Verifies that discovery is available.
    *
-   * @throws IllegalStateException if the node is not running
+   * @throws IllegalStateException if the node is stopped
    */
   @Override
   public void probe() {

@@ -39,7 +39,7 @@ public final class MemberlistReactiveDiscoveryClient
     return Flux.defer(() -> Flux.fromIterable(instances.listedServices()));
   }
 
-  /** Fails if the node is not running. */
+  /** Fails if the node is stopped. */
   @Override
   public Mono<Void> reactiveProbe() {
     return Mono.defer(

@@ -54,7 +54,7 @@ public final class MemberlistRegistration implements Registration, AopInfrastruc
         .orElseGet(() -> tag(ServiceTags.HOST, memberlist.config().bindAddr()));
   }
 
-  /** Returns the port, or 0 if there is no web server. */
+  /** Returns the port, or 0 if the node has not started or announces no port. */
   @Override
   public int getPort() {
     return instance().map(ServiceInstance::getPort).orElse(0);

@@ -24,7 +24,8 @@ public final class MemberlistServiceInstance implements ServiceInstance {
           ServiceTags.MANAGEMENT_PATH, "management.context-path");
 
   private final Node node;
-  @JsonIgnore private final UnaryOperator<Node> rttSource; // could expose the encryption key
+  // Hidden from JSON, because it refers to the Memberlist, which holds the encryption key.
+  @JsonIgnore private final UnaryOperator<Node> rttSource;
   private final String serviceId;
   private final URI uri;
   private final Map<String, String> metadata;

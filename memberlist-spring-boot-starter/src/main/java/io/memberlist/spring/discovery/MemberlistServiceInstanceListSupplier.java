@@ -11,8 +11,9 @@ import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import reactor.core.publisher.Flux;
 
 /**
- * Supplies the members that currently offer a service, so a member is never chosen after it has
- * left. Among them it prefers those whose calls succeed, then the local zone, then the nearest.
+ * Supplies the members that currently offer a service, so a member is not chosen once this node
+ * knows that it has left. Among them it prefers those whose calls succeed, then the local zone,
+ * then the nearest.
  *
  * @hidden
  */
@@ -143,9 +144,9 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
   }
 
   /**
-   * Returns the instances whose round-trip time is at most twice the shortest. Times below a
-   * millisecond count as equal, so that the instances in one network share the load. Unmeasured
-   * instances are omitted, unless none has been measured.
+   * Returns the instances whose round-trip time is at most twice the shortest. A time of up to 1 ms
+   * always qualifies, so that the instances in one network share the load. Unmeasured instances are
+   * omitted, unless none has been measured.
    */
   static List<MemberlistServiceInstance> nearest(
       List<MemberlistServiceInstance> all, String local) {

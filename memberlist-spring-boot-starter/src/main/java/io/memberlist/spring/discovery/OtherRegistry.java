@@ -27,10 +27,7 @@ public final class OtherRegistry
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 
-  /**
-   * The Eureka statuses in which an instance gets no calls. Other registries know only {@code
-   * OUT_OF_SERVICE}.
-   */
+  /** The statuses in which an instance gets no calls. The last two are Eureka's. */
   private static final Set<String> OUT = Set.of("OUT_OF_SERVICE", "DOWN", "STARTING");
 
   private final BeanFactory beans;

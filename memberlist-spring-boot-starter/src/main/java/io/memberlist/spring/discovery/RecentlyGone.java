@@ -94,8 +94,8 @@ final class RecentlyGone {
   }
 
   /**
-   * Records a member that is suspected, has left or has failed. The event listener calls this too,
-   * because the member's state may change again before the next lookup.
+   * Records a service instance that is suspected, has left or has failed. {@link Heartbeats} calls
+   * this on each such event, because the member's state may change again before the next lookup.
    */
   synchronized void note(Node node) {
     if (node.state() == NodeState.ALIVE || !node.tags().containsKey(ServiceTags.PORT)) {
@@ -155,9 +155,9 @@ final class RecentlyGone {
   }
 
   /**
-   * Returns whether a dead member was first suspected for at least half a probe interval. That
-   * distinguishes silence from a crash, which the protocol's messages do not: evidence of a crash
-   * makes a member dead at once, while a suspicion lasts at least one interval.
+   * Returns whether a dead member was first suspected for at least half a probe interval. The
+   * protocol's messages do not say whether a member crashed or fell silent, but the timing does:
+   * evidence of a crash makes a member dead at once, while a suspicion lasts at least one interval.
    */
   private boolean wasSuspectedForLong(Node node) {
     var suspect = suspects.get(node.name());

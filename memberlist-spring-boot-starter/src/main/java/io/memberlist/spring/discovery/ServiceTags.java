@@ -6,7 +6,7 @@ public final class ServiceTags {
   /** Name of the service. */
   public static final String APP = "boot.app";
 
-  /** Port of the web server; absent without one. */
+  /** Port to call, by default the web server's; absent if there is none. */
   public static final String PORT = "boot.port";
 
   /** {@code 1} if the web server uses HTTPS; otherwise absent. */
@@ -30,7 +30,7 @@ public final class ServiceTags {
   /** Host to call instead of the node's address. */
   public static final String HOST = "boot.host";
 
-  /** {@code 0} while the application refuses traffic, else absent. */
+  /** {@code 0} while the application refuses traffic or is out of service, else absent. */
   public static final String UP = "boot.up";
 
   /** Start time of the node in epoch milliseconds, as a decimal string. */

@@ -1,6 +1,9 @@
 package io.memberlist.spring.event;
 
-/** Published when the node has exhausted its join attempts and gives up. */
+/**
+ * Published when the node has exhausted its join attempts and gives up, unless it is the first
+ * member of its cluster.
+ */
 public class JoinAbandonedEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 

@@ -7,7 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Published when an attempt to join the cluster fails. */
+/**
+ * Published when the starter's attempt to join the cluster fails. A node that finds itself to be
+ * the first member does not publish the same failure again.
+ */
 public class JoinFailedEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,9 @@
 package io.memberlist.spring.event;
 
-/** Published when an attempt to join the cluster succeeds. */
+/**
+ * Published when the starter's attempt to join the cluster succeeds, or an automatic rejoin does. A
+ * direct call of {@code Memberlist.join} does not publish it.
+ */
 public class JoinSucceededEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 

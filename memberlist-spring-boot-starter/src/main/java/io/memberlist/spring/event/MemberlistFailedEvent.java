@@ -3,8 +3,8 @@ package io.memberlist.spring.event;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * Published when a fatal error stops the local node. The node is restarted unless {@code
- * memberlist.restart} is false.
+ * Published when a fatal error stops the local node. The starter restarts a node that it started,
+ * unless the node had already left the cluster or {@code memberlist.restart} is false.
  */
 public class MemberlistFailedEvent extends MemberlistStoppedEvent {
   private static final long serialVersionUID = 1L;

@@ -3,7 +3,7 @@ package io.memberlist.spring.event;
 import io.memberlist.transport.Address;
 import java.net.InetSocketAddress;
 
-/** Published when the local node has started and other nodes can join it. */
+/** Published when the starter has started the local node, and other nodes can join it. */
 public class MemberlistStartedEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 

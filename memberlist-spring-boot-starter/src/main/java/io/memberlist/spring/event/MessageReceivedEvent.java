@@ -1,8 +1,8 @@
 package io.memberlist.spring.event;
 
 /**
- * Published on the library's message thread when a user message arrives. These events have their
- * own sequence numbers.
+ * Published on the library's message thread when a user message arrives, unless a {@code Delegate}
+ * bean or a feature of the starter handles it. These events have their own sequence numbers.
  */
 public class MessageReceivedEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;

@@ -18,7 +18,7 @@ public class NodeConflictEvent extends NodeEvent {
    * Creates a new event.
    *
    * @param origin where and when it happened
-   * @param node the node immediately after the change
+   * @param node the known node, which keeps the name
    * @param other the node that claims the name
    */
   public NodeConflictEvent(EventOrigin origin, Node node, Node other) {

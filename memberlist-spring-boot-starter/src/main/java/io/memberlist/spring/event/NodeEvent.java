@@ -49,12 +49,12 @@ public abstract class NodeEvent extends MemberlistEvent {
   @JsonProperty
   public synchronized boolean isLocal() {
     // Resolved lazily, because the constructor runs on a background thread even if nobody listens.
-    // A call to the node from there would corrupt the stubbing of a test's spy.
+    // If a test spies on the Memberlist, a call from there could corrupt a stubbing in progress.
     if (unresolved) {
       var config = getMemberlist().config();
       var name = config == null ? null : config.name();
       if (name == null) {
-        return false; // the node is a test's mock
+        return false; // the Memberlist is a test's mock
       }
       local = node.name().equals(name) || wasRenamedTo(name);
       unresolved = false;
@@ -75,7 +75,7 @@ public abstract class NodeEvent extends MemberlistEvent {
   }
 
   private void writeObject(ObjectOutputStream out) throws IOException {
-    local = isLocal(); // neither the node nor the source is serialized
+    local = isLocal(); // resolve it now, because the node and the source are not serialized
     out.defaultWriteObject();
   }
 

@@ -29,8 +29,8 @@ public class NodeSuspectedEvent extends NodeEvent {
   /**
    * Returns an immutable list with the name of the node that first reported the suspicion to this
    * instance, which may be the local node. Later reports cause no event. {@link
-   * io.memberlist.Memberlist#details} lists those that shorten the suspicion timeout: by default at
-   * most two, and none in a cluster of three.
+   * io.memberlist.Memberlist#details} also lists the later accusers whose reports shorten the
+   * suspicion timeout. By default at most two do so, and none in a cluster of three.
    */
   @JsonProperty
   public List<String> getAccusers() {

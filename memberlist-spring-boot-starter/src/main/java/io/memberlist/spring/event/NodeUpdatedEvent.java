@@ -41,7 +41,7 @@ public class NodeUpdatedEvent extends NodeEvent {
     return previousNode == null ? Map.of() : previousNode.tags();
   }
 
-  /** Returns the current tags; empty if there are none. */
+  /** Returns the tags after the change; empty if there are none. */
   public Map<String, String> getTags() {
     return getNode().tags();
   }

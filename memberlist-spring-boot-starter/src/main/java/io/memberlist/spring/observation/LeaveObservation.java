@@ -4,7 +4,10 @@ import io.micrometer.common.KeyValues;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationConvention;
 
-/** The {@code memberlist.leave} observation, which lasts until a leave has propagated. */
+/**
+ * The {@code memberlist.leave} observation, which lasts until a leave has been gossiped or times
+ * out.
+ */
 public final class LeaveObservation {
 
   /** The default convention, used unless there is a convention bean or a global convention. */

@@ -12,7 +12,7 @@ public enum MemberlistObservation implements ObservationDocumentation {
   /** An attempt to join. */
   JOIN(JoinObservation.Convention.class, HighCardinality.ATTEMPT),
 
-  /** A graceful leave, until it has propagated. */
+  /** A graceful leave, until it has been gossiped or times out. */
   LEAVE(LeaveObservation.Convention.class),
 
   /** A message sent reliably. */

@@ -9,14 +9,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends requests, which {@link ClusterRequestHandler} methods answer. Each addressee's answer is a
- * value, a failure or missing, and the future completes once all of them are settled. The future
- * never completes exceptionally, and its dependent stages may block. A request is sent at once,
- * even within a transaction.
+ * Sends requests, which {@link ClusterRequestHandler} methods answer. The returned future completes
+ * once each member that was asked has answered, has failed, or counts as missing. It never
+ * completes exceptionally, and its dependent stages are allowed to block. A request is sent at
+ * once, even within a transaction.
  *
- * <p>No method blocks. Each throws an {@link IllegalArgumentException} if the request is not
- * declared properly or is too large, a {@link java.util.concurrent.RejectedExecutionException} if
- * too many requests are pending, and an {@link IllegalStateException} if the node is not running.
+ * <p>No method blocks. Each {@code ask} method throws an {@link IllegalArgumentException} if the
+ * request is not declared properly or is too large, a {@link
+ * java.util.concurrent.RejectedExecutionException} if too many requests are pending, and an {@link
+ * IllegalStateException} if the node is not running.
  */
 public final class ClusterRequests {
 

@@ -16,8 +16,8 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Auto-configuration for requests. All of it is lazy: nothing is created unless something asks for
- * {@link ClusterRequests} or has a {@link ClusterRequestHandler}.
+ * Auto-configuration for requests. The beans that send and answer them are created only if
+ * something asks for {@link ClusterRequests} or has a {@link ClusterRequestHandler}.
  */
 @Lazy
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)

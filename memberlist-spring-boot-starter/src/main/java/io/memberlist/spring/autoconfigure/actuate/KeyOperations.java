@@ -20,7 +20,7 @@ final class KeyOperations {
 
   private final Consumer<Keyring> onChange;
 
-  /** Creates the operations, which call {@code onChange} after every change to the keyring. */
+  /** Creates the operations, which call {@code onChange} after each change that they make. */
   KeyOperations(Memberlist memberlist, Consumer<Keyring> onChange) {
     this.memberlist = memberlist;
     this.onChange = onChange;

@@ -30,7 +30,7 @@ record KeySanitizer(ConfigurableEnvironment environment, ObjectProvider<Memberli
 
   @Override
   public SanitizableData apply(SanitizableData data) {
-    // JSON and shells escape characters of base64 with a backslash.
+    // Remove backslashes, because JSON and shells may use them to escape characters of a key.
     var text = ObjectUtils.nullSafeToString(data.getValue()).replace("\\", "");
     boolean secret =
         SecretNames.matches(data.getKey())

@@ -25,11 +25,11 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param cluster a summary of the cluster
  * @param coordinator name of the coordinator, null if there is none
  * @param join the join status
- * @param queues the queue sizes; null if not running
+ * @param queues the queue sizes; null if the node is stopped
  * @param members nodes in any state, the local node first and the rest by name
  * @param missing the last known state of failed members that have not returned, been forgotten or
  *     expired, oldest failure first; null if there are none
- * @param problems the problems that the node has detected; null if there are none
+ * @param problems the problems that the node or the starter has detected; null if there are none
  * @param ownership how keys and shards are divided; null if the application does not use that
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -87,9 +87,9 @@ public record MemberlistDescriptor(
    * @param label the cluster's label; null if there is none
    * @param encryption the encryption status
    * @param protocolVersion the protocol version in use
-   * @param healthScore local health, 0 is healthy; null if not running
-   * @param size alive and suspect members; null if not running
-   * @param states the number of known nodes in each state; null if not running
+   * @param healthScore local health, 0 is healthy; null if the node is stopped
+   * @param size alive and suspect members; null if the node is stopped
+   * @param states the number of known nodes in each state; null if the node is stopped
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Cluster(
@@ -115,8 +115,8 @@ public record MemberlistDescriptor(
    * The join status.
    *
    * @param seeds the configured seeds
-   * @param joined whether an attempt succeeded or another member is alive
-   * @param attempts the number of attempts since startup
+   * @param joined whether an attempt succeeded or there is another member
+   * @param attempts the number of the starter's attempts since the node last started
    * @param lastSuccess when an attempt last succeeded
    * @param lastFailure the last attempt that failed
    * @param nextAttempt when the next retry is due, if one is scheduled
@@ -154,7 +154,7 @@ public record MemberlistDescriptor(
    *
    * @param seeds the configured seeds
    * @param publishers the publishers of application events
-   * @param coordinator null if there is none
+   * @param coordinator the coordinator bean, or null if the application has none
    * @param ownership null if it is not used
    */
   static MemberlistDescriptor of(

@@ -23,9 +23,8 @@ import org.springframework.lang.Nullable;
 /**
  * Web extension of {@link MemberlistEndpoint} that maps paths and HTTP status codes.
  *
- * <p>Each operation takes the whole path as one selector. If another selector preceded it, Spring
- * Boot would add that segment to the array too: on WebFlux, and since Spring Boot 4.2 also on Web
- * MVC.
+ * <p>Each operation takes the whole path as one array. If the first segment had its own selector,
+ * Spring Boot would repeat it in the array on WebFlux, and since Spring Boot 4.2 also on Web MVC.
  */
 @SuppressWarnings("deprecation") // Spring Boot 3.5 needs Spring's @Nullable on optional arguments
 @EndpointWebExtension(endpoint = MemberlistEndpoint.class)
@@ -52,7 +51,7 @@ public class MemberlistEndpointWebExtension {
     this.memberlist = memberlist;
   }
 
-  /** Dispatches to {@link #section}, or to {@link #entry} if the path includes a name. */
+  /** Handles a GET of a section, or of a member or a key's owner if the path includes a name. */
   @ReadOperation
   public WebEndpointResponse<Object> read(
       @Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String state) {
@@ -78,7 +77,10 @@ public class MemberlistEndpointWebExtension {
     return ifAllowed(() -> write(path, seeds, Timeouts.parse(timeout), key, primary, value));
   }
 
-  /** Dispatches to {@link #operate}, or to {@link #change} if the path includes a name. */
+  /**
+   * Runs the job for {@code jobs/<name>}. Other paths go to {@link #change} if they include a name,
+   * and otherwise to {@link #operate}.
+   */
   public WebEndpointResponse<Object> write(
       String[] path,
       @Nullable String seeds,
@@ -121,7 +123,7 @@ public class MemberlistEndpointWebExtension {
     return Arrays.copyOfRange(path, 1, path.length);
   }
 
-  /** Calls {@link MemberlistEndpoint#section}. Status codes: 200, 400, 404, 503. */
+  /** Calls {@link MemberlistEndpoint#section}. Status codes: 200, 400, 404, 503, 504. */
   public WebEndpointResponse<Object> section(String section, @Nullable String state) {
     return respond(
         () -> {
@@ -177,7 +179,7 @@ public class MemberlistEndpointWebExtension {
       if (memberlist.status() == Memberlist.Status.RUNNING) {
         throw e;
       }
-      return error(EndpointException.status(memberlist.status())); // the node has just stopped
+      return error(EndpointException.status(memberlist.status())); // the node stopped or left
     }
   }
 

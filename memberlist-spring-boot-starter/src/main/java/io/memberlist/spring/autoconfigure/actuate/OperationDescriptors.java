@@ -94,7 +94,7 @@ public final class OperationDescriptors {
    * The reason a request was rejected.
    *
    * @param error the error message
-   * @param property the request field that caused the error
+   * @param property the request field or configuration property that caused the error, if any
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Failure(String error, @Nullable String property) implements OperationResponseBody {}

@@ -44,7 +44,7 @@ public record OwnershipDescriptor(
         owners.computeIfAbsent(owner.get().name(), name -> new ArrayList<>()).add(shard);
       }
     }
-    // Calling mine() during startup would log a notice about an early call by the application.
+    // Check the status first: during startup, mine() would log that the application asks too early.
     List<Integer> mine = status == Status.OWNING ? List.copyOf(shards.mine()) : List.of();
     return new ShardOwners(shards.count(), mine, owners);
   }

@@ -66,7 +66,9 @@ final class PrometheusTargets {
     return List.copyOf(groups.values());
   }
 
-  /** Returns {@code host:port}, or null if the member has no web server that can be called. */
+  /**
+   * Returns {@code host:port}, or null if the member announces no application or no valid address.
+   */
   private static @Nullable String target(Node node) {
     var tags = node.tags();
     var port =

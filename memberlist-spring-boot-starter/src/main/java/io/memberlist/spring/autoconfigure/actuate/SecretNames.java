@@ -3,8 +3,8 @@ package io.memberlist.spring.autoconfigure.actuate;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes the names of properties that hold encryption keys, including their environment
- * variables.
+ * Recognizes the properties that may hold encryption keys: {@code memberlist.secret-key} and all
+ * under {@code memberlist.encryption}, also when spelt as environment variables.
  */
 final class SecretNames {
 

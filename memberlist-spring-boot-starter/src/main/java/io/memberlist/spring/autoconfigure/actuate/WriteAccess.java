@@ -5,9 +5,9 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * Keeps the endpoint read-only unless its access is explicitly set to {@code unrestricted}. Spring
- * Boot would also allow writes for {@code enabled=true} and {@code enabled-by-default=true}, which
- * users often set just to read.
+ * Keeps the endpoint read-only unless its access (by default that of all endpoints) is set to
+ * {@code unrestricted}. Spring Boot would also allow writes for {@code enabled=true} and {@code
+ * enabled-by-default=true}, which users often set just to read.
  */
 record WriteAccess(boolean granted) {
 
