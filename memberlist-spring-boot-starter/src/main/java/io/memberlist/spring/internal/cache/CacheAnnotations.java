@@ -53,7 +53,7 @@ public final class CacheAnnotations {
   }
 
   /**
-   * Returns whether any of the caches still needs a proxy. Avoids streams, as it runs on every hit.
+   * Returns whether any cache still needs a proxy. Avoids streams, as it runs on every cache hit.
    */
   private boolean lacksProxy(Collection<? extends Cache> resolved) {
     for (var cache : resolved) {
@@ -90,7 +90,7 @@ public final class CacheAnnotations {
   private static boolean skipsGet(Object operation) {
     var method = ReflectionUtils.findMethod(operation.getClass(), "isAlwaysInvoked");
     if (method == null) {
-      return false; // A native image may not know the method.
+      return false; // Reflection may not find the method in a native image.
     }
     ReflectionUtils.makeAccessible(method);
     return Boolean.TRUE.equals(ReflectionUtils.invokeMethod(method, operation));
@@ -122,7 +122,8 @@ public final class CacheAnnotations {
         });
     aspect.setCacheOperationSource(operations);
     aspect.setBeanFactory(new NamedResolvers(beans));
-    // The aspect has cached the previous resolver for annotated methods that ran during startup.
+    // Clear the aspect's metadata cache, which holds the previous resolver for annotated methods
+    // that ran during startup.
     var forget =
         Objects.requireNonNull(
             ReflectionUtils.findMethod(CacheAspectSupport.class, "clearMetadataCache"));
@@ -171,8 +172,8 @@ public final class CacheAnnotations {
   }
 
   /**
-   * A bean factory that intercepts the resolvers that annotations name, so their beans need no
-   * proxy.
+   * A bean factory that intercepts each resolver that an annotation requests by bean name, so that
+   * resolver beans need no proxy.
    */
   @SuppressWarnings("serial")
   private final class NamedResolvers extends DefaultListableBeanFactory {

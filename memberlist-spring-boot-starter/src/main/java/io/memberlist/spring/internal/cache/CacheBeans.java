@@ -17,8 +17,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /**
- * Replaces every cache manager bean with a proxy, and each shared cache bean if that is safe. Other
- * caches are proxied only when obtained from a manager.
+ * Replaces cache manager beans with proxies. Does the same for the beans of shared caches, where
+ * that is safe. Any other shared cache gets its proxy when it is obtained from a manager or a
+ * resolver.
  */
 public final class CacheBeans implements SmartInstantiationAwareBeanPostProcessor {
 

@@ -32,8 +32,8 @@ final class CacheConstructor {
           List.of("getName", "getNativeCache", "getCacheConfiguration"));
 
   /**
-   * A placeholder that makes the proxy's {@code isStoreByValue} return true. Only the target
-   * serialises.
+   * A placeholder that makes the proxy's {@code isStoreByValue} return true. It is never called,
+   * because the proxied cache serialises the values.
    */
   private static final SerializationDelegate BY_VALUE =
       new SerializationDelegate(ClassLoader.getPlatformClassLoader());
@@ -66,7 +66,8 @@ final class CacheConstructor {
   }
 
   /**
-   * Creates a proxy, or returns null if the constructor rejects the target's values, as for a mock.
+   * Creates a proxy, or returns null if a getter or the constructor throws. For example, the
+   * constructor rejects the nulls that a mocked cache returns.
    */
   @Nullable Object newProxy(Object target) {
     var arguments = new @Nullable Object[constructor.getParameterCount()];

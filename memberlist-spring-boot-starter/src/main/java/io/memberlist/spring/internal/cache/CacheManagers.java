@@ -19,7 +19,10 @@ final class CacheManagers {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  /** The load balancer's cache, which holds this instance's own view of other services. */
+  /**
+   * The name of Spring Cloud LoadBalancer's cache, which holds this instance's own view of other
+   * services.
+   */
   static final String LOAD_BALANCER = "CachingServiceInstanceListSupplierCache";
 
   /** All managers, held weakly because a scoped manager ends with its request or session. */
@@ -49,7 +52,7 @@ final class CacheManagers {
     return List.copyOf(all);
   }
 
-  /** Returns the names of the application's caches that the managers list. */
+  /** Returns the cache names that the managers list, except {@link #LOAD_BALANCER}. */
   Set<String> names() {
     var names = new TreeSet<String>();
     for (var manager : all()) {
@@ -85,12 +88,13 @@ final class CacheManagers {
     return listed;
   }
 
-  /** Returns whether all instances see the same entries in the given unwrapped cache. */
+  /** Returns whether an unwrapped cache is known to hold the same entries for all instances. */
   boolean isSharedStore(Cache cache) {
     if (Stores.isShared(cache)) {
       return true;
     }
-    // Compare classes too, because a remote store's manager may return a new object for each call.
+    // A remote store's manager may return a new cache object for each call, so a non-local cache of
+    // the same name and class also matches.
     return !ofSharedStores.isEmpty()
         && cachesNamed(cache.getName(), ofSharedStores).stream()
             .anyMatch(

@@ -24,11 +24,15 @@ public final class ClearNotices implements AutoCloseable {
   private final Object source;
   private final ApplicationEventPublisher publisher;
 
-  /** A channel used only for its worker, on which listeners may block. It carries no messages. */
+  /**
+   * A channel that carries no messages. It only supplies a worker thread, on which listeners may
+   * block.
+   */
   private final Channel channel;
 
   /**
-   * The notices not yet published. Repeated clears with the same cache and cause produce one event.
+   * The notices not yet published. While one waits, further clears with the same cache and cause
+   * add no event.
    */
   private final Set<Notice> waiting = new LinkedHashSet<>();
 

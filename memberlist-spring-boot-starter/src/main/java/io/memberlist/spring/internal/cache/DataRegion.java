@@ -20,9 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A region of Hibernate's second-level cache with entities, collections or natural ids.
+ * Thread-safe.
  *
- * <p>Whatever the concurrency strategy, Hibernate ends each change with {@code afterUpdate}, {@code
- * unlockItem} or {@code unlockRegion}, once its transaction is complete. Thread-safe.
+ * <p>Whatever the concurrency strategy, Hibernate ends each update or deletion with {@code
+ * afterUpdate}, {@code unlockItem} or {@code unlockRegion} once its transaction is complete, so
+ * those calls send the evictions.
  */
 final class DataRegion implements Region {
 
@@ -35,7 +37,10 @@ final class DataRegion implements Region {
   /** Hibernate's access strategy for each entity and collection, by role (its full name). */
   private final Map<String, CachedDomainDataAccess> accesses = new ConcurrentHashMap<>();
 
-  /** The Hibernate timestamp of the last received eviction, striped by key hash. */
+  /**
+   * For each bucket of key hashes, the Hibernate timestamp of the last eviction received for a key
+   * in that bucket.
+   */
   private final AtomicLongArray evictedAt = new AtomicLongArray(STRIPES);
 
   private final AtomicLong clearedAt = new AtomicLong();
@@ -164,7 +169,7 @@ final class DataRegion implements Region {
               : KeyText.of(TENANT_ENTRY, List.of(named, id, new KeyText("text", tenant)));
       return text.text().length() <= KeyCodec.LONGEST_TEXT ? text : null;
     } catch (RuntimeException e) {
-      return null; // The identifier has an application-defined type.
+      return null; // The key cannot be rebuilt, as with a custom identifier type.
     }
   }
 

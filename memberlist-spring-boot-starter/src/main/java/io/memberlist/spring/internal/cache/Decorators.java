@@ -36,8 +36,9 @@ final class Decorators {
   }
 
   /**
-   * Removes a proxy inside a decorator, which would send a second eviction after the commit. The
-   * outer proxy is kept because a decorator does nothing if a commit's outcome is unknown.
+   * Removes a proxy from inside a transaction-aware decorator, where it would send a second
+   * eviction after the commit. The caller proxies the decorator instead, because a decorator does
+   * not pass an eviction on if the commit's outcome is unknown.
    */
   static Cache withoutInnerProxy(Cache cache) {
     return PRESENT && Transactional.target(cache) instanceof Intercepted

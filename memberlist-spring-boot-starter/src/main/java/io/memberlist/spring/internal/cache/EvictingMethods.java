@@ -14,9 +14,10 @@ import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.util.ClassUtils;
 
 /**
- * Wraps each call of a {@code @CacheEvict} or {@code @CachePut} method in an {@link EvictingCall}.
- * Spring's caching advice usually runs outside its transaction advice, so such a method commits
- * before it evicts. Only beans already proxied for caching are advised.
+ * Wraps the calls of {@code @CachePut} methods, and of {@code @CacheEvict} methods without {@code
+ * beforeInvocation}, in an {@link EvictingCall}. Spring's caching advice usually runs outside its
+ * transaction advice, so such a method commits before it evicts. Only beans already proxied for
+ * caching are advised.
  */
 @SuppressWarnings("serial") // Spring's advisors are Serializable, but this is never serialised.
 public final class EvictingMethods extends StaticMethodMatcherPointcutAdvisor {

@@ -29,8 +29,8 @@ record FinalFieldPolicy(boolean allowsSilently, Predicate<Field> canSet) {
           FinalFieldPolicy::hasSetter);
 
   /**
-   * Returns whether the JVM options allow setting final fields. No API reports this without a
-   * warning.
+   * Returns whether the JVM options allow setting final fields. The options are parsed because
+   * asking the JVM could itself trigger its warning.
    */
   static boolean isAllowedBy(List<String> options) {
     boolean enabled = false;

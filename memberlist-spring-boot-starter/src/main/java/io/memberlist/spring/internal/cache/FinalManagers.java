@@ -41,7 +41,8 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
   /**
-   * Makes Spring fall back to its normal bean lookup, as it ignores a dependency of the wrong type.
+   * The result when no manager can be supplied. Spring ignores it because it has the wrong type,
+   * and falls back to its normal bean lookup.
    */
   private static final Object NO_CANDIDATE = new Object();
 
@@ -76,8 +77,9 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
   }
 
   /**
-   * Handles a newly created manager whose proxy does not extend its class. A bean declared as
-   * {@code CacheManager} reveals its class only now.
+   * Makes a new manager injectable by class if its proxy does not extend that class, and registers
+   * or warns of scheduled and listener methods that the proxy lacks. The class of a bean declared
+   * as {@code CacheManager} is not known earlier.
    */
   void created(
       String name, Object bean, Object proxy, @Nullable ConfigurableApplicationContext context) {
@@ -88,7 +90,8 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
       if (declaring.stream().allMatch(each -> each.isInstance(proxy))) {
         return;
       }
-      // Register the methods only if the proxy has none of them, or some would run twice.
+      // Register the scheduled and listener methods only if the proxy has none of them. Spring
+      // itself registers the methods that the proxy has, so those would run twice.
       if (context != null
           && declaring.stream().noneMatch(each -> each.isInstance(proxy))
           && beans.getMergedBeanDefinition(name).isSingleton()) {
@@ -158,8 +161,8 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
   }
 
   /**
-   * Chooses among managers of the same class as Spring would. A manager that wraps another is not
-   * injected into itself.
+   * Chooses among managers of the same class by qualifier, primary or fallback status, and name. A
+   * manager that wraps another is not injected into itself.
    */
   private List<String> choose(List<String> names, Class<?> type) {
     var point =
@@ -179,8 +182,9 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
   }
 
   /**
-   * Returns the names, but throws if there are several. Only one manager could be supplied to a
-   * collection injection point, and supplying none could silently leave it empty.
+   * Returns the names, but throws if there are several. An injection point such as a list expects
+   * all the managers, but this class can supply only one. Supplying none could silently leave the
+   * list empty.
    */
   private static List<String> onlyOne(List<String> names, Class<?> type) {
     if (names.size() > 1) {

@@ -10,7 +10,8 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 /**
  * Registers the scheduled and listener methods of a bean whose proxy lacks them. Spring's listeners
  * look up their bean by name, so they get this context, which resolves the name to the unproxied
- * bean. It is never refreshed, and delegates everything else to the application's context.
+ * bean. This context is never refreshed, and passes listeners, events and other bean lookups to the
+ * application's context.
  */
 final class HiddenMethods extends GenericApplicationContext {
 

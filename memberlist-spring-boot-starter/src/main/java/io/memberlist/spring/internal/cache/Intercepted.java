@@ -3,7 +3,7 @@ package io.memberlist.spring.internal.cache;
 import org.springframework.core.InfrastructureProxy;
 
 /**
- * Marks the proxies created by this package. It is public because the proxy classes are generated
- * in other packages.
+ * Marks this package's proxies, except those of Hibernate's objects. It is public because the proxy
+ * classes are generated in other packages.
  */
 public interface Intercepted extends InfrastructureProxy {}

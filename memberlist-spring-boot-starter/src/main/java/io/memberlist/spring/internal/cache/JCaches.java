@@ -28,8 +28,8 @@ final class JCaches {
   }
 
   /**
-   * Returns whether Hibernate's JCache settings select a local provider. Either setting may be
-   * null.
+   * Returns whether the JCache provider is local. The provider is that of {@code manager}, or else
+   * the named one. If both are null, every provider on the class path must be local.
    */
   static boolean isLocal(@Nullable Object manager, @Nullable Object providerName) {
     if (manager != null) {

@@ -28,15 +28,18 @@ import org.springframework.util.ReflectionUtils;
  *
  * <p>An enum or record is identified by a hash of its class name without the package. A hash of the
  * full name breaks ties. The receiver looks the hash up among the classes {@linkplain #learn
- * learnt} from local keys, so a peer can neither load a class nor instantiate one that local keys
- * do not contain.
+ * learnt} from local keys, so a peer can neither name a class to load nor instantiate any other
+ * record.
  *
  * <p>A native image throws an {@code Error} for a record that is not registered for reflection.
  * Such a key is treated like any other that cannot be encoded.
  */
 final class KeyCodec {
 
-  /** Thrown if a received key contains an enum or record that has not been seen in local keys. */
+  /**
+   * Thrown if a received key contains an enum or record that has not been seen in local keys, or an
+   * unknown enum constant.
+   */
   static final class UnknownTypeException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -46,8 +49,8 @@ final class KeyCodec {
   }
 
   /**
-   * The maximum length of an encoded key. At three bytes per character, it still fits {@code
-   * writeUTF}.
+   * The maximum number of characters in an encoded key. Even at three bytes each, they fit the
+   * 65,535 bytes that {@code writeUTF} allows.
    */
   static final int LONGEST_TEXT = 16 * 1024;
 
@@ -179,7 +182,7 @@ final class KeyCodec {
   /**
    * Reads a key.
    *
-   * @throws UnknownTypeException if it contains an enum or record that has not been learnt
+   * @throws UnknownTypeException if it contains an unknown enum, enum constant or record
    * @throws RuntimeException if it cannot be read for another reason
    */
   Object read(KeyText key) {

@@ -39,8 +39,8 @@ final class KeyTypes {
   }
 
   /**
-   * Hashes the class name without its package, so that a class can move between application
-   * versions.
+   * Hashes the class name without its package, so that keys still match if a new application
+   * version moves the class.
    */
   static String hash(Class<?> type) {
     var name = type.getName();

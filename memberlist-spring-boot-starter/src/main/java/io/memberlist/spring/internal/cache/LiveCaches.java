@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Hides the caches from received evictions once Spring begins to destroy them. The node outlives
- * the caches, and a closed cache fails every call.
+ * Ignores received evictions once Spring begins to destroy the caches. The node outlives the
+ * caches, and calls to a closed cache may fail.
  */
 public final class LiveCaches implements LocalCaches {
 

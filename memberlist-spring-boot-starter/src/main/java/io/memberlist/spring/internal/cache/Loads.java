@@ -14,10 +14,10 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 
 /**
- * Removes entries without waiting for {@code @Cacheable(sync = true)} loads, which lock a bucket of
- * the cache. A blocked eviction would delay all later ones, and Caffeine's clear skips entries
- * being loaded. Instead, the loading thread removes its value if it was evicted during the load.
- * This applies only to Spring's own map and Caffeine caches. Thread-safe.
+ * Removes entries without waiting for {@code @Cacheable(sync = true)} loads. A load locks a bucket
+ * of the cache, so waiting for it would delay all later evictions. Instead, the load is marked as
+ * outdated, and its value is removed once it is stored. This also covers Caffeine's clear, which
+ * skips entries being loaded. It works only for Spring's own map and Caffeine caches. Thread-safe.
  */
 final class Loads {
 
@@ -60,7 +60,7 @@ final class Loads {
   private final Set<Load> running = ConcurrentHashMap.newKeySet();
   private final Consumer<Object> stored;
 
-  /** Passes each key to {@code stored} before the cache may store it. */
+  /** Creates a tracker that reports each key to {@code stored} before the cache may store it. */
   Loads(Consumer<Object> stored) {
     this.stored = stored;
   }
@@ -90,7 +90,8 @@ final class Loads {
   }
 
   private Load prepare(Cache cache, Object key) {
-    // Other kinds of cache may store a key without a load, for example from a second level.
+    // Report the key now, because other kinds of cache may store it without calling the loader, for
+    // example by copying it from a second-level store.
     if (!Stores.isMapOrCaffeine(cache)) {
       stored.accept(key);
     }
@@ -112,8 +113,8 @@ final class Loads {
               load.start();
               return loader.get();
             };
-    // Caffeine stores the future immediately, but a map cache stores the value later, on another
-    // thread.
+    // End the load once the cache has stored something. Caffeine stores the future immediately, but
+    // a map cache stores the value later, on another thread.
     if (cache instanceof ConcurrentMapCache) {
       var loaded = (CompletableFuture<?>) Objects.requireNonNull(call.proceed());
       // Return a copy, because cancelling the whenComplete stage would skip load.end().
@@ -131,8 +132,8 @@ final class Loads {
     if (!running.isEmpty()) {
       running.stream().filter(load -> load.key.equals(key)).forEach(load -> load.outdated = true);
     }
-    // A load that finished before it was marked outdated has already stored its value, so evict it
-    // here.
+    // Skip an absent key, because evict could block on a load. A load that ended before the marking
+    // above has already stored its value, so its key is present.
     if (entries == null || entries.containsKey(key)) {
       cache.evict(key);
     }

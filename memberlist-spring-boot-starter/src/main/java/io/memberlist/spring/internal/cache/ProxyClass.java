@@ -55,8 +55,8 @@ record ProxyClass(Class<?> type, @Nullable CacheConstructor constructor, List<Fi
   }
 
   /**
-   * Copies the target's fields to the proxy. Avoids Spring's {@code setField}, because the JVM's
-   * warning names the calling class.
+   * Copies the target's fields to the proxy. Avoids Spring's {@code setField}, so that the JVM's
+   * warning about final fields names this class rather than Spring's.
    */
   void copy(Object target, Object proxy) {
     try {

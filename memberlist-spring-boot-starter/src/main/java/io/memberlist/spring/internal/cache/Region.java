@@ -15,12 +15,12 @@ interface Region {
   String ENTRY = "entry";
 
   /**
-   * Like {@link #ENTRY}, with the tenant as a third part. A separate kind makes earlier releases
-   * clear the region instead of ignoring the tenant.
+   * Like {@link #ENTRY}, with the tenant as a third part. Members on earlier releases do not know
+   * this kind, so they clear the region instead of ignoring the tenant.
    */
   String TENANT_ENTRY = "tenant-entry";
 
-  /** The key kind for a table name, which invalidates the cached queries that read the table. */
+  /** The key kind for a table name. Evicting such a key invalidates the table's cached queries. */
   String TABLE = "table";
 
   Set<String> KINDS = Set.of(ENTRY, TENANT_ENTRY, TABLE);

@@ -81,15 +81,15 @@ public final class SecondLevel {
         var chosen = settings.get(REGION_FACTORY);
         var known = selector.getRegisteredStrategyImplementors(RegionFactory.class);
         if (chosen == null && known.size() == 1) {
-          chosen = known.iterator().next(); // Hibernate also defaults to the only one.
+          chosen = known.iterator().next(); // Hibernate also defaults to the sole factory.
         }
         if (chosen != null && isLocal(chosen, selector, settings)) {
           var original = selector.resolveStrategy(RegionFactory.class, chosen);
           own.put(REGION_FACTORY, new SharedRegionFactory(original, caches, atOnce));
         }
       } catch (StrategySelectionException e) {
-        // Either Hibernate reports the bad setting, or the startup log lists the cache as not
-        // shared.
+        // Leave the settings alone. Hibernate will report the bad region factory, or else the
+        // startup log lists the cache as not shared.
       }
     }
 

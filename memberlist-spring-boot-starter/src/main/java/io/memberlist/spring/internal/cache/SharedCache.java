@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.cache.Cache;
 
 /**
- * All of this instance's caches and Hibernate regions that have one shared name, across all
- * managers.
+ * This instance's caches and Hibernate regions of one name, across all managers. Their evictions
+ * are shared with other members.
  */
 final class SharedCache {
 
@@ -99,7 +99,7 @@ final class SharedCache {
     return keyClears.get();
   }
 
-  /** Returns false if the key could not be read or removed. */
+  /** Applies a received eviction. Returns false if the key could not be decoded or removed. */
   boolean evict(KeyText text) {
     try {
       remove(text);
@@ -110,8 +110,8 @@ final class SharedCache {
   }
 
   /**
-   * Scans the caches to learn key types stored without a proxy, then evicts the keys. Clears the
-   * caches if that fails.
+   * Scans the caches' keys for enums and records that no proxy has seen, then evicts the given
+   * keys. Clears the caches if that fails.
    */
   void search(List<KeyText> texts) {
     try {
@@ -125,7 +125,7 @@ final class SharedCache {
         try {
           remove(text);
         } catch (KeyCodec.UnknownTypeException e) {
-          // A key whose type is still unknown is not in the cache.
+          // No known local key has this type, so assume that the key is not cached.
         }
       }
     } catch (RuntimeException e) {

@@ -104,7 +104,7 @@ public final class SharedCaches implements LocalCaches {
     }
   }
 
-  /** Returns whether all local caches are shared, because no cache names are configured. */
+  /** Returns whether no cache names are configured, so that local caches are shared by default. */
   public boolean sharesAllLocal() {
     return listed.isEmpty();
   }
@@ -133,8 +133,8 @@ public final class SharedCaches implements LocalCaches {
   }
 
   /**
-   * Returns the settings to compare across instances. Omits empty exclusions, to match earlier
-   * releases.
+   * Returns the settings to compare across instances. An empty exclusion list is omitted, because
+   * earlier releases do not report it and would appear to differ.
    */
   public Map<String, String> settings() {
     var shared = listed.isEmpty() ? "all local caches" : listed.text();
@@ -163,7 +163,9 @@ public final class SharedCaches implements LocalCaches {
     unsharedRegions.add(name);
   }
 
-  /** Returns whether Hibernate has a local second-level cache, shared or not. */
+  /**
+   * Returns whether {@link SharedRegionFactory} has registered a Hibernate region, shared or not.
+   */
   public boolean hasRegions() {
     return !unsharedRegions.isEmpty()
         || caches.values().stream().anyMatch(cache -> !cache.regions().isEmpty());
@@ -207,8 +209,8 @@ public final class SharedCaches implements LocalCaches {
   }
 
   /**
-   * Returns the names of all Hibernate regions, caches listed by managers, and shared caches in
-   * use.
+   * Returns the names of the caches that managers list, the shared caches seen in use, and the
+   * registered Hibernate regions.
    */
   List<String> existing() {
     var names = new ArrayList<>(managers.names());
@@ -239,8 +241,8 @@ public final class SharedCaches implements LocalCaches {
 
   /**
    * Returns whether a cache still needs a proxy. A store such as Redis needs one too if its cache
-   * name is shared: an eviction sent after the store has changed keeps other members from refilling
-   * their local caches with the old value.
+   * name is shared. Other members may refill their local caches from that store, so they must also
+   * evict after it has changed.
    */
   boolean needsProxy(Cache cache) {
     if (cache instanceof Intercepted) {
@@ -285,8 +287,8 @@ public final class SharedCaches implements LocalCaches {
   private @Nullable Object onManager(
       Call call, UnaryOperator<Cache> proxies, Set<String> resetBefore) throws Throwable {
     if (call.name().equals("resetCaches")) {
-      // Also clear the caches that no local manager has created yet, as other members may have
-      // them.
+      // Besides this manager's caches, clear the shared ones that do not exist here yet, because
+      // other members may have them.
       var own = ((CacheManager) call.target()).getCacheNames();
       var existing = existing();
       names().stream()
@@ -344,8 +346,8 @@ public final class SharedCaches implements LocalCaches {
   }
 
   /**
-   * Runs the call and sends its evictions, even if it fails, because the underlying data has
-   * changed.
+   * Runs the call and, unless it applies a received eviction, sends the evictions. They are sent
+   * even if the call fails, because the source of the cached data has still changed.
    */
   private @Nullable Object change(Call call, List<Change> changes) throws Throwable {
     if (applying.get() != null) {
@@ -388,8 +390,8 @@ public final class SharedCaches implements LocalCaches {
   }
 
   /**
-   * Returns the shared names, Hibernate's regions first, because Spring's caches are often filled
-   * from them.
+   * Returns the names of the shared caches. Hibernate's regions come first so that they are cleared
+   * first, because Spring's caches are often filled from them.
    */
   @Override
   public Set<String> names() {
@@ -402,8 +404,8 @@ public final class SharedCaches implements LocalCaches {
   }
 
   /**
-   * Returns whether a name is shared. Also asks the managers, which create some caches unseen by
-   * any proxy.
+   * Returns whether the cache of that name is shared. First shares it if it qualifies, because a
+   * manager may have created it without any proxy noticing.
    */
   private boolean isShared(String name) {
     if (!caches.containsKey(name)

@@ -55,7 +55,10 @@ final class SharedRegionFactory implements RegionFactory {
     }
   }
 
-  /** Sends an eviction immediately, for a completed transaction. A null key clears the region. */
+  /**
+   * Sends an eviction immediately if the region is shared. Call it after the transaction has
+   * completed. A null key clears the region.
+   */
   void send(String region, @Nullable KeyText key) {
     if (shares(region)) {
       atOnce.accept(new Eviction(region, key));
@@ -105,8 +108,8 @@ final class SharedRegionFactory implements RegionFactory {
   }
 
   /**
-   * Builds a query region whose clear invalidates all cached queries on other members, because they
-   * may not have created this region yet.
+   * Builds a query region. Clearing it invalidates all cached queries on other members, not only
+   * this region's, because those members may not have created this region yet.
    */
   @Override
   public QueryResultsRegion buildQueryResultsRegion(

@@ -12,7 +12,8 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.util.ClassUtils;
 
 /**
- * Classifies caches by their native store. All the cache libraries that it recognises are optional.
+ * Classifies caches as local or as shared stores, by their class and native store. All the cache
+ * libraries that it recognises are optional.
  */
 final class Stores {
 

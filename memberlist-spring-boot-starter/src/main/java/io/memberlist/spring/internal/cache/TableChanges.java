@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps the region in which Hibernate records when each table last changed, to detect stale cached
- * queries. A receiver records its own time, because clocks differ. Thread-safe.
+ * queries. A change on another member is recorded with the local time, because clocks differ.
+ * Thread-safe.
  */
 final class TableChanges implements TimestampsRegion {
 
@@ -49,8 +50,8 @@ final class TableChanges implements TimestampsRegion {
   }
 
   /**
-   * Stores a table's timestamp, and sends an eviction unless it lies in the future. Hibernate
-   * stores a future time during a transaction, and the current time afterwards.
+   * Stores a table's timestamp, and sends an eviction unless the timestamp lies in the future.
+   * Hibernate stores a future time during a transaction, and the current time afterwards.
    */
   @Override
   public void putIntoCache(Object table, Object time, SharedSessionContractImplementor session) {

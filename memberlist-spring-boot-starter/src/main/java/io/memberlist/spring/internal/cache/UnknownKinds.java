@@ -8,8 +8,8 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.support.NoOpCache;
 
 /**
- * Warns once about each cache that is not known to be either local or a shared store such as Redis.
- * Thread-safe.
+ * Warns once about each cache that is left unshared because it is not known to be either local or a
+ * shared store such as Redis. Stays silent if the caches to share are listed by name. Thread-safe.
  */
 final class UnknownKinds {
 
@@ -18,7 +18,9 @@ final class UnknownKinds {
   private final CacheManagers managers;
   private final Set<String> examined = ConcurrentHashMap.newKeySet();
 
-  /** False during startup, when the managers configured as shared stores are not yet known. */
+  /**
+   * Set by {@link #start}. Before that, the managers configured as shared stores may be unknown.
+   */
   private volatile boolean started;
 
   UnknownKinds(CacheManagers managers) {

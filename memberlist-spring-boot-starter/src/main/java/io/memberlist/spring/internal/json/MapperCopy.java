@@ -32,8 +32,8 @@ class MapperCopy extends JsonMapper {
   }
 
   /**
-   * Delegates too, because {@code convertValue} and {@code updateValue} call this instead of
-   * reading the configuration.
+   * Asks the original mapper, because {@code convertValue} and {@code updateValue} call this
+   * instead of {@link #deserializationConfig}.
    */
   @Override
   public boolean isEnabled(DeserializationFeature feature) {

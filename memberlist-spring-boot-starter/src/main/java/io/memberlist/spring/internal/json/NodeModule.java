@@ -25,8 +25,9 @@ import tools.jackson.databind.ser.impl.UnknownSerializer;
 
 /**
  * Lets Jackson 3 write and read a {@link Node} as {@link NodeJson}. Annotations on {@code Node}
- * would override applications' mix-ins, so this module modifies the serialisers that Jackson has
- * found, whatever the order of modules. {@code Jackson2NodeModule} does the same for Jackson 2.
+ * would override applications' mix-ins. This module instead replaces only Jackson's defaults, so an
+ * application's own format wins whatever the order of modules. {@code Jackson2NodeModule} does the
+ * same for Jackson 2.
  */
 public final class NodeModule extends SimpleModule {
   private static final long serialVersionUID = 1L;

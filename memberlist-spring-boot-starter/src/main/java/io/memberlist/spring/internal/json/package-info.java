@@ -3,8 +3,8 @@
  *
  * <p>{@code NodeModule} writes and reads a {@code Node} in the {@code NodeJson} format, unless the
  * application defines its own. Mappers find the module as a service, or get it from {@code
- * MapperPostProcessor}. Its counterpart for Jackson 2 is in {@code memberlist-spring-boot3}. Events
- * need no module, because annotations hide their source.
+ * MapperPostProcessor}. The module for Jackson 2 is in {@code memberlist-spring-boot3}. The
+ * starter's events need no module, because annotations keep their {@code source} out of the JSON.
  */
 @NullMarked
 package io.memberlist.spring.internal.json;

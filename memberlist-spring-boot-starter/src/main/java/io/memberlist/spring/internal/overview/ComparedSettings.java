@@ -26,8 +26,8 @@ final class ComparedSettings {
   private static final String PREFIX = "memberlist.";
 
   /**
-   * Longer values are shortened and given a hash, because truncation in transit could hide a
-   * difference.
+   * Longer values are cut to this length, and a hash of the whole value is appended. Otherwise the
+   * report's own length limit could cut off a difference.
    */
   private static final int MAX_LENGTH = 280;
 

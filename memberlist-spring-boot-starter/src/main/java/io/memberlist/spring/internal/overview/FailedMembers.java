@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks which failed members have been replaced. Thread-safe.
  *
- * <p>A new member replaces one failed member of the same application that stopped answering before
- * it joined. The replacement stands even if the new member later goes away. A member that returns
- * under a known name is not new.
+ * <p>A new member replaces one failed member of the same application, provided that it joined after
+ * that member was suspected or declared dead. The replacement stands even if the new member later
+ * goes away. A member that returns under a known name is not new.
  */
 final class FailedMembers {
 
@@ -39,8 +39,8 @@ final class FailedMembers {
   record Failure(Node member, @Nullable String replacedBy) {}
 
   /**
-   * A member's absence. It starts at suspicion, since a platform may replace a member before it is
-   * declared dead.
+   * A member's absence. It starts when the member is suspected, since a platform such as Kubernetes
+   * may replace a member before it is declared dead.
    */
   private record Absence(Instant since, @Nullable Node replacement) {
 

@@ -56,7 +56,7 @@ final class LocalReport {
   }
 
   /**
-   * Returns the encoded report, or no bytes if a feature has thrown an exception.
+   * Returns the encoded report, or an empty array if collecting or encoding it fails.
    *
    * @param key the key whose owner is wanted, or empty
    */

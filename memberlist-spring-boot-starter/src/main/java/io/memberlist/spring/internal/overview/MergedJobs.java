@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 /** Merges what the instances know of each job. */
 final class MergedJobs {
 
-  /**
-   * The origins in order of precedence: a report that names who schedules a job wins over those
-   * that do not.
-   */
+  /** The order of precedence when instances report different origins for one job. */
   private static final List<Origin> BEST_KNOWN_FIRST =
       List.of(Origin.RUNNING_INSTANCE, Origin.FAILED_INSTANCE, Origin.REMOVED, Origin.RUN_ONCE);
 
-  /** A run that began within this time after a due time is assumed to belong to it. */
+  /**
+   * A run that began within this time after a lost run's due time counts as that same run. A run is
+   * lost if its instance failed before reporting the outcome.
+   */
   private static final Duration SAME_RUN = Duration.ofSeconds(5);
 
   private MergedJobs() {}
@@ -44,8 +44,8 @@ final class MergedJobs {
   }
 
   /**
-   * Merges the reports of one job. The assigned instance's report comes first and takes precedence,
-   * but runs are taken from all.
+   * Merges the reports of one job. For the schedule, instance and next run, the first report with a
+   * value wins, and the assigned instance's report comes first. Runs are taken from all reports.
    */
   private static JobStatus merge(List<JobStatus> accounts) {
     var runs =
@@ -73,7 +73,10 @@ final class MergedJobs {
         waiting.map(JobStatus::blockedBy).orElse(null));
   }
 
-  /** Returns whether no run has ended since the lost run's due time, the only time known for it. */
+  /**
+   * Returns whether no run with a known outcome has ended since {@code lost} was due. For a lost
+   * run, whose instance failed, only the due time is known.
+   */
   private static boolean isLast(Run lost, List<Run> runs) {
     return endedAfter(lost, runs).findAny().isEmpty();
   }

@@ -29,7 +29,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * The view of all instances of this application, for the endpoint and the live page. Its answers
- * are JSON objects in the form of maps. No method blocks.
+ * are JSON objects in the form of maps. No method blocks to wait for other instances.
  */
 public final class Overview
     implements ApplicationListener<NodeEvent>, AutoCloseable, AopInfrastructureBean {
@@ -48,9 +48,9 @@ public final class Overview
   private final String nameAtStart;
 
   /**
-   * True until a membership event names another member, and always false if those events are
-   * disabled. While it is true, no background thread calls the node, because that would corrupt the
-   * stubbing if a test has wrapped the node in a spy.
+   * True until a membership event names another member; always false if those events are disabled.
+   * While it is true, {@code membersChanged} does not call the node. If a test has wrapped the node
+   * in a Mockito spy, such a call from a background thread could corrupt the test's stubbing.
    */
   private volatile boolean knownToBeAlone;
 
@@ -85,7 +85,8 @@ public final class Overview
     try {
       return ReportChannel.open(node, new ThisInstance());
     } catch (UnsupportedOperationException | IllegalStateException e) {
-      // The application's own node has no channels, or another context has opened the channel.
+      // A custom Memberlist may not support channels, or another application context may have
+      // opened this channel already.
       return null;
     }
   }
@@ -170,7 +171,7 @@ public final class Overview
         .toList();
   }
 
-  /** Returns the advice's closing note on what it cannot detect, or null if there is none. */
+  /** Returns a note on what the advice cannot detect, or null while no advice is given. */
   public @Nullable String adviceUnseen() {
     return advice.unseen().orElse(null);
   }
@@ -209,8 +210,8 @@ public final class Overview
   }
 
   /**
-   * Returns why other members cannot be trusted, or null. Checked per query, because encryption
-   * keys can change.
+   * Returns why received messages cannot be trusted, such as a missing encryption key, or null.
+   * Checked per query, because keys can change.
    */
   private @Nullable String distrust() {
     try {
@@ -227,7 +228,7 @@ public final class Overview
     return now.equals(Instant.EPOCH) ? Instant.now() : now;
   }
 
-  /** Returns the node's name. Not cached, because a join renames the node if its name is taken. */
+  /** Returns the node's name. Not cached, because a join may rename a node whose name is taken. */
   private String name() {
     return node.config().name();
   }

@@ -31,16 +31,16 @@ import org.jspecify.annotations.Nullable;
 final class Problems {
 
   /**
-   * An instance counts as behind once an event has waited this long. Its health check uses the same
-   * limit.
+   * An instance counts as behind once a cluster event has waited this long for its listeners. Its
+   * health report uses the same limit.
    */
   private static final Duration BEHIND = Duration.ofSeconds(10);
 
   private static final Duration LATE = Duration.ofSeconds(30);
 
   /**
-   * How long a {@code runOnce} failure is reported. The name may never run again, so no success
-   * would clear it.
+   * How long a failed {@code runOnce} job counts as a problem. The job may never run again, so the
+   * problem cannot wait for a success to clear it.
    */
   private static final Duration RUN_ONCE_FAILURE = Duration.ofDays(1);
 
@@ -60,7 +60,8 @@ final class Problems {
   private final List<Fields> found = new ArrayList<>();
 
   /**
-   * Creates an empty list. The two clocks differ after a system sleep and in virtual time.
+   * Creates an empty list of problems. The two times can differ after the machine has slept, and in
+   * a simulation.
    *
    * @param now the node's time, which is used for run timestamps
    * @param schedulerTime the system time, which is used for due times

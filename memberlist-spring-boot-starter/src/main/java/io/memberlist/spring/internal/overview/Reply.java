@@ -13,11 +13,11 @@ record Reply(Outcome outcome, @Nullable InstanceReport report) {
     ANSWERED,
     /** No answer has come in time. */
     SILENT,
-    /** The instance runs a version that does not support the query. */
+    /** The instance runs a version without this query, or has not opened the channel for it. */
     TOO_OLD,
     /**
-     * The instance refused to answer, because it accepts unencrypted messages and does not trust
-     * its network.
+     * The instance refused to answer, because it accepts unencrypted messages and {@code
+     * memberlist.trusted-network} is false.
      */
     REFUSED,
     /** The instance could not encode its report, or the local instance could not decode it. */

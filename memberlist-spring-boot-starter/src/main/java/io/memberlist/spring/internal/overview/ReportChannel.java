@@ -166,9 +166,9 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
   }
 
   /**
-   * Returns false, so that the channel reports no possible message loss when a member fails before
-   * any message from it has arrived. If a request from that member was lost, nobody awaits the
-   * answer.
+   * Tells the channel to assume that {@code member}, from which nothing has arrived, has sent
+   * nothing. Otherwise the channel would report possible message loss when that member fails. A
+   * lost request does not matter then, because nobody awaits the answer.
    */
   @Override
   public boolean maySend(Node member) {
@@ -185,7 +185,10 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
     return channel.now();
   }
 
-  /** Ends pending requests after a restart, because a node that failed has dropped their timers. */
+  /**
+   * Ends the requests left over from before a restart. If the node stopped on an error, their
+   * timeouts will never fire.
+   */
   @Override
   public void started() {
     if (startedBefore) {

@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a report to bytes and back. Later versions may append fields, which a reader ignores.
- * Both directions escape and shorten every text.
+ * Writing and reading both escape every text and limit its length.
  *
- * <p>The original format ends after the {@code truncated} flag. An optional section with job
- * details follows, each entry prefixed with its job's index.
+ * <p>The format of earlier releases ends after the {@code truncated} flag. An optional section with
+ * job details follows, each entry prefixed with its job's index.
  */
 final class ReportCodec {
 
@@ -68,7 +68,7 @@ final class ReportCodec {
     return report != null && report.truncated();
   }
 
-  /** Decodes a report, or returns null if the bytes are malformed or too many. */
+  /** Decodes a report, or returns null if the bytes are malformed or exceed {@link #MAX_BYTES}. */
   static @Nullable InstanceReport decode(byte[] bytes) {
     if (bytes.length > MAX_BYTES) {
       return null;
@@ -131,8 +131,8 @@ final class ReportCodec {
   }
 
   /**
-   * Reduces a job to the fields of the original format. Omits a lost run, which older readers would
-   * show as a success.
+   * Reduces a job to the fields that earlier releases read. Omits a last run whose outcome was
+   * lost, because those releases would show it as a success.
    */
   private static JobStatus withoutDetails(JobStatus job) {
     var run = job.lastRun() == null || job.lastRun().lost() ? null : job.lastRun();

@@ -13,8 +13,9 @@ public record CacheStatus(String name, List<Clear> clears) {
   /**
    * One clear of the whole cache.
    *
-   * @param cause the value of the meter's tag, such as {@code sender_failed}
-   * @param reason a readable explanation, including the member concerned
+   * @param cause why evictions may have been missed, as in the metrics' {@code cause} tag, such as
+   *     {@code sender_failed}
+   * @param reason a readable explanation, which may name a member
    */
   public record Clear(Instant time, String cause, String reason) {}
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param waitingSince the due time of the earliest run that is overdue on this instance; null if
  *     there is none, or if the job is running or waiting for startup or a hand-over
  * @param blockedBy the {@code @RunOnCoordinator} job that occupies this instance's scheduler while
- *     this one is waiting
+ *     this job is waiting
  */
 public record JobStatus(
     String name,
@@ -38,7 +38,7 @@ public record JobStatus(
     nextRun = nextRun != null && nextRun.isBefore(NEVER) ? nextRun : null;
   }
 
-  /** Describes a job of which only the last run is known, as earlier releases report it. */
+  /** Describes a job with only the fields that earlier releases report. */
   public JobStatus(
       String name, @Nullable String schedule, @Nullable String instance, @Nullable Run lastRun) {
     this(

@@ -3,7 +3,7 @@ package io.memberlist.spring.internal.status;
 /** The progress of the node's startup, for features that must wait for it. */
 public interface NodeStart {
 
-  /** Used for a node that the application starts itself, so there is nothing to wait for. */
+  /** The fallback when no {@code NodeStart} bean is available. It never waits. */
   NodeStart BY_HAND =
       new NodeStart() {
         @Override
@@ -21,8 +21,9 @@ public interface NodeStart {
   boolean isStartExpected();
 
   /**
-   * Runs an action once the node has made its first attempt to join, or has started without seeds.
-   * It may never run if the start fails.
+   * Runs an action once the node's first attempt to join has ended, or the node has started without
+   * seeds. The action runs immediately if the application starts its node manually, and may never
+   * run if the start fails.
    */
   void afterFirstAttempt(Runnable action);
 }

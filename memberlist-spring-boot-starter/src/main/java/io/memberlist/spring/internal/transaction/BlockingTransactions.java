@@ -22,7 +22,7 @@ final class BlockingTransactions {
 
   /**
    * Caches the current transaction's tasks if it has many synchronizations. Spring copies and sorts
-   * them on every lookup, and a bulk import may register one per row.
+   * the synchronizations on every lookup, and a bulk import may register one per row.
    */
   private static final ThreadLocal<@Nullable HeldTasks> FOUND = new ThreadLocal<>();
 
@@ -108,8 +108,8 @@ final class BlockingTransactions {
   }
 
   /**
-   * Runs the held tasks in {@code afterCompletion}. That follows {@code afterCommit}, in which a
-   * transaction-aware cache evicts from a store that the receivers may also read.
+   * Runs the held tasks in {@code afterCompletion}. A transaction-aware cache evicts earlier, in
+   * {@code afterCommit}, so other members cannot reload the old value from a store such as Redis.
    */
   private static final class Synchronization
       implements TransactionSynchronization, PriorityOrdered {
@@ -117,14 +117,14 @@ final class BlockingTransactions {
     private final HeldTasks tasks = new HeldTasks();
 
     /**
-     * Whether the commit has happened. Starts as true if this is registered from an {@code
-     * afterCommit} callback, which is too late to receive that call.
+     * Whether the commit has happened. Starts as true if this synchronization is registered from an
+     * {@code afterCommit} callback, because Spring then does not call its {@code afterCommit}.
      */
     private boolean committed = CallStack.isInAfterCommit(0);
 
     /**
-     * Orders this first, so that the transaction's events precede those of its after-commit
-     * listeners.
+     * Orders this first, so that cluster events published in the transaction are sent before those
+     * that its after-commit listeners publish.
      */
     @Override
     public int getOrder() {
@@ -134,8 +134,8 @@ final class BlockingTransactions {
     @Override
     public void suspend() {
       FOUND.remove();
-      // Also check the stack: an afterCommit callback may have registered this from within a
-      // transactional method, which leaves 'committed' false.
+      // Check the call stack too: 'committed' is false if an afterCommit callback called a
+      // transactional method, and that method registered this synchronization.
       if (committed || CallStack.isInAfterCommit(1)) {
         SUSPENDED.set(new SuspendedCommit(tasks, SUSPENDED.get()));
       }
@@ -150,7 +150,7 @@ final class BlockingTransactions {
     }
 
     /**
-     * Clears the thread-local now, because JTA may call {@code afterCompletion} much later and on
+     * Clears {@code FOUND} now, because JTA may call {@code afterCompletion} much later and on
      * another thread.
      */
     @Override
@@ -181,8 +181,8 @@ final class BlockingTransactions {
     @Override
     public void afterCompletion(int status) {
       FOUND.remove();
-      // Detect a failed commit even if this was registered too late for beforeCommit, as during
-      // JPA's flush.
+      // Recognise a failed commit that is reported as a rollback. This synchronization may have
+      // missed beforeCommit, for example if it was registered during JPA's flush.
       if (status == STATUS_ROLLED_BACK && isWithinCommit()) {
         tasks.beforeCommit();
       }
@@ -194,9 +194,9 @@ final class BlockingTransactions {
       implements TransactionExecutionListener {
 
     /**
-     * Returns whether the transaction is suspended. Listeners are not told of {@code
-     * NOT_SUPPORTED}, so this asks the manager, using {@code SUPPORTS} to avoid beginning a
-     * transaction.
+     * Returns whether the transaction is suspended. Listeners are not notified when {@code
+     * NOT_SUPPORTED} propagation suspends it, so this asks the manager, using {@code SUPPORTS} to
+     * avoid beginning a transaction.
      */
     boolean isSuspended() {
       var question = new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_SUPPORTS);

@@ -28,10 +28,10 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /**
- * When a reactive transaction commits, resends the evictions that were sent while it was open. A
- * plain method call cannot identify its reactive transaction, but repeats are harmless, so an
- * eviction is repeated for every open transaction. Works without spring-tx and Reactor.
- * Thread-safe.
+ * When a reactive transaction commits, resends the evictions that were sent while it was open. An
+ * eviction is a plain method call, which cannot tell which reactive transaction it belongs to.
+ * Repeats are harmless, so it is repeated for every open transaction. Works without spring-tx and
+ * Reactor. Thread-safe.
  *
  * @param <T> an eviction; equal ones are repeated once
  */
@@ -85,9 +85,9 @@ public final class CommitRepeats<T> implements AutoCloseable {
    * Creates an instance that watches no manager yet.
    *
    * @param sender sends a repeat
-   * @param clearOf returns the eviction that clears the whole cache of the given one
-   * @param onOverflow receives a cache's clear when it first replaces evictions that a transaction
-   *     would have to repeat, but that were dropped for lack of room
+   * @param clearOf maps an eviction to one that clears its whole cache
+   * @param onOverflow called with that clearing eviction when too many evictions accumulate during
+   *     a transaction, so that its commit must clear the whole cache
    */
   public CommitRepeats(Consumer<T> sender, UnaryOperator<T> clearOf, Consumer<T> onOverflow) {
     this(sender, clearOf, onOverflow, timer());
@@ -126,7 +126,10 @@ public final class CommitRepeats<T> implements AutoCloseable {
     }
   }
 
-  /** Tracks the managers that no post-processor has seen, such as those of a parent context. */
+  /**
+   * Tracks the existing reactive transaction managers, including those that no post-processor has
+   * seen, such as a parent context's.
+   */
   public void watchExisting(ListableBeanFactory beans) {
     if (Transactions.PRESENT) {
       Listener.addToExisting(beans, this);
@@ -147,8 +150,9 @@ public final class CommitRepeats<T> implements AutoCloseable {
   }
 
   /**
-   * Drops an eviction, so that a transaction that began before it must clear the whole cache
-   * instead. Dropping is routine under load, so this warns only if there is such a transaction.
+   * Drops a remembered eviction for lack of room. A transaction that began before that eviction
+   * must then clear the whole cache when it commits. Dropping is routine under load, so this warns
+   * only if there is such a transaction.
    */
   private void forget(T eviction, long at) {
     remembered.remove(eviction);

@@ -7,8 +7,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /**
  * A call of a method whose cache annotations evict after it returns. Spring may commit the method's
- * own transaction first, so that transaction's events are held until the call ends, to follow the
- * evictions. Events of transactions that commit earlier in the call are not held.
+ * own transaction first, so that transaction's cluster events are held until the call ends, and are
+ * sent after the evictions. Events of transactions that commit earlier in the call are not held.
  */
 public final class EvictingCall {
 

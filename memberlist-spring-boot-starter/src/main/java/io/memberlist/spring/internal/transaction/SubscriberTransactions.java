@@ -37,8 +37,8 @@ public final class SubscriberTransactions {
         return null;
       }
       var transaction = context.get(TransactionContext.class);
-      // Spring's set is not thread-safe, and one transaction's operators may run on several
-      // threads.
+      // Spring's set of synchronizations is not thread-safe, and one transaction's operators may
+      // run on several threads.
       synchronized (transaction) {
         var all = transaction.getSynchronizations();
         if (all == null || !transaction.isActualTransactionActive()) {
@@ -56,8 +56,8 @@ public final class SubscriberTransactions {
     }
 
     /**
-     * Orders this first, so that the transaction's events precede those of its after-commit
-     * listeners.
+     * Orders this first, so that cluster events published in the transaction are sent before those
+     * that its after-commit listeners publish.
      */
     @Override
     public int getOrder() {

@@ -14,8 +14,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
 record SuspendedCommit(HeldTasks tasks, @Nullable SuspendedCommit outer) {
 
   /**
-   * Returns an action that queues the task after the held ones. The task runs even if their
-   * transaction fails, as a joined JTA transaction still can after {@code afterCommit}.
+   * Returns an action that queues the task after the suspended transaction's tasks. The task runs
+   * even if that transaction fails, which is still possible after {@code afterCommit} if it is part
+   * of an outer JTA transaction.
    */
   Runnable behind(Runnable task) {
     var next = outer == null ? task : outer.behind(task);

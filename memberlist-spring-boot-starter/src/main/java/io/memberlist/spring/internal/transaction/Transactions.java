@@ -165,7 +165,10 @@ public final class Transactions implements AutoCloseable {
           || REACTIVE_LIBRARIES.stream().anyMatch(Transactions::isPresent);
     }
 
-    /** Watches the managers that exist, and the lazy ones when they are created. */
+    /**
+     * Passes the blocking transaction managers to {@link BlockingTransactions#watch}: existing ones
+     * now, and lazy ones when they are created.
+     */
     static void watchBlocking(ConfigurableListableBeanFactory beans) {
       var managers = new Managers();
       for (var name : beans.getBeanNamesForType(PlatformTransactionManager.class, true, false)) {

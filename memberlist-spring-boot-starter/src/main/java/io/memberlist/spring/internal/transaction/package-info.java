@@ -1,8 +1,9 @@
 /**
  * Finds the caller's transaction, blocking or reactive, and holds tasks back until it ends.
  *
- * <p>After the commit, a blocking transaction sends its evictions before its events. {@code
- * EvictingCall} delays the events until the method's annotations have evicted.
+ * <p>After the commit, a blocking transaction sends its cache evictions before its cluster events.
+ * {@code EvictingCall} delays those events until the transactional method's cache annotations have
+ * evicted.
  *
  * <p>In reactive code, {@code SubscriberTransactions} serves {@code ReactiveClusterEventPublisher},
  * and {@code CommitRepeats} repeats evictions. {@code HookedTransactions} is the only class that
