@@ -9,9 +9,10 @@ import java.time.Duration;
 final class Backpressure {
 
   /**
-   * The channel backlog above which a publisher waits. It is small because a receiver handles a
-   * whole batch at a time, and the sender keeps the next batch for only a minute. This size leaves
-   * a listener about 20 ms for each small event.
+   * The number of unconfirmed bytes above which {@link #awaitRoom} waits, unless an eighth of the
+   * node's backlog limit is less. It is small because unconfirmed events expire after a minute, and
+   * a busy receiver may have to handle this much before it confirms more. That is about 3,000 small
+   * events in a minute, or 20 ms for each.
    */
   private static final int ROOM_BYTES = 256 * 1024;
 
@@ -21,7 +22,10 @@ final class Backpressure {
   private final EventLosses losses;
   private long uncheckedBytes;
 
-  /** The node's count of dropped messages at the previous check, if the backlog was large then. */
+  /**
+   * The node's count of dropped messages at the previous check in {@link #sent}, or the maximum
+   * value if the backlog was small then.
+   */
   private long dropped = Long.MAX_VALUE;
 
   Backpressure(Memberlist node, Channel channel, LocalEvents local, EventLosses losses) {

@@ -24,8 +24,8 @@ import org.springframework.util.ReflectionUtils;
  * Compares an event with its deserialized copy, and finds the fields that come back empty or with a
  * value of another class. Other differences, such as in time zones, are normal.
  *
- * <p>The comparison must not change the event. So fields hidden from Jackson are not read, and
- * objects of the application's classes are neither hashed nor compared.
+ * <p>The comparison must not change the event. So fields hidden from Jackson are not read, and the
+ * application's {@code equals} and {@code hashCode} methods are not called.
  */
 final class Differences {
 
@@ -87,7 +87,7 @@ final class Differences {
       sent.forEach(each -> compare(each, copies.next(), at));
       return;
     }
-    // The elements cannot be paired by position, so report those whose class the copy lacks.
+    // The elements cannot be paired by position, so look only for elements whose class has changed.
     var originals = new HashMap<Object, Object>();
     sent.forEach(each -> originals.put(identity(each), each));
     var strangers = new HashMap<Class<?>, Object>();
@@ -113,7 +113,7 @@ final class Differences {
         : value instanceof Iterable ? Iterable.class : value.getClass();
   }
 
-  /** Returns whether hashing the value runs no code of the application. */
+  /** Returns whether the value is null, an enum or a simple JDK value, and so is safe to hash. */
   private static boolean isSimple(@Nullable Object value) {
     return value == null
         || value instanceof Enum
@@ -161,9 +161,9 @@ final class Differences {
   }
 
   /**
-   * Returns whether the value is a custom collection or map, which may load itself when read. If
-   * the copy lacks such a value, it is left unread, because something other than the class's
-   * annotations, such as a Jackson mix-in, may have excluded it.
+   * Returns whether the value is a custom collection or map, which may load its contents when read.
+   * The caller does not read such a value if the copy's field is empty, because the field may have
+   * been excluded on purpose, for example by a Jackson mix-in.
    */
   private static boolean mayBeLazy(@Nullable Object value) {
     return (value instanceof Collection || value instanceof Map) && !isOfPlatform(value.getClass());

@@ -59,7 +59,9 @@ final class EarlyEvents {
     }
   }
 
-  /** Returns a future that is complete if the queue is short, or else completes on its release. */
+  /**
+   * Returns a completed future if the queue is short, or else one that {@link #release} completes.
+   */
   CompletableFuture<?> whenRoom() {
     return bytes <= limit.getAsInt() / 8 ? CompletableFuture.completedFuture(true) : released;
   }

@@ -50,7 +50,10 @@ public final class EventConnection {
     return open;
   }
 
-  /** From now on, delivers each event only after its sender's earlier cache evictions. */
+  /**
+   * Makes received events wait, for up to a second, until their sender's earlier cache evictions
+   * have been applied.
+   */
   public synchronized void orderAfter(EvictionChannel evictions) {
     this.evictions = evictions;
     current().ifPresent(open -> open.orderAfter(evictions));
@@ -61,7 +64,10 @@ public final class EventConnection {
     return Optional.ofNullable(channel);
   }
 
-  /** Opens the channel, and tries again in the background while the node does not exist yet. */
+  /**
+   * Opens the channel. If the node does not exist yet, tries again in the background, up to {@code
+   * retries} times.
+   */
   public void tryOpen(int retries) {
     var missing = openIfNodeExists();
     if (missing != null && retries > 0) {

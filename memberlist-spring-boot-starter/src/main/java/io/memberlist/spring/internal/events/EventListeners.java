@@ -42,7 +42,7 @@ public final class EventListeners {
 
   private final Map<Class<?>, Types> types = new ConcurrentHashMap<>();
 
-  /** The thread that creates the application's beans, until its listeners are registered. */
+  /** The thread that creates the application's beans; null once the listeners are registered. */
   private volatile @Nullable Thread starting;
 
   private volatile boolean stopped;
@@ -77,7 +77,8 @@ public final class EventListeners {
 
   /**
    * Blocks until {@link #release} is called or the context is running. The latter covers a lazily
-   * created bean, which never gets the Spring callback that calls {@code release}.
+   * created {@code ClusterEvents} bean, which never gets the Spring callback that calls {@code
+   * release}.
    */
   private void awaitRelease() {
     while (starting != null && starting != Thread.currentThread()) {
@@ -172,8 +173,11 @@ public final class EventListeners {
     }
   }
 
-  /** Replaces Spring's own payload wrapper, to avoid resolving the type for every event. */
-  @JsonIncludeProperties({"payload", "timestamp"}) // The source would expose the encryption key.
+  /**
+   * Replaces Spring's own payload wrapper, to avoid resolving the type for every event. JSON omits
+   * its source, the application context, which would expose the encryption key.
+   */
+  @JsonIncludeProperties({"payload", "timestamp"})
   private static final class Payload extends PayloadApplicationEvent<Object> {
     private static final long serialVersionUID = 1L;
 

@@ -10,14 +10,16 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts every lost cluster event, and logs each kind of loss at most once a minute. */
+/** Counts the cluster events reported as lost, and logs each kind of loss at most once a minute. */
 public final class EventLosses {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
   private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** Limits memory use, because some subjects of warnings are names that other members send. */
+  /**
+   * Limits the size of {@link #logged}, because other members can send any number of event names.
+   */
   private static final int MOST_SUBJECTS = 1000;
 
   private record Kind(String format, String subject) {}
@@ -35,7 +37,10 @@ public final class EventLosses {
     warn(format, subject, details);
   }
 
-  /** Logs a warning at most once a minute per format and subject, which is its first argument. */
+  /**
+   * Logs a warning at most once a minute per format and subject. The subject fills the format's
+   * first placeholder.
+   */
   public void warn(String format, String subject, Object... details) {
     if (isDue(new Kind(format, subject))) {
       var arguments = new Object[details.length + 1];

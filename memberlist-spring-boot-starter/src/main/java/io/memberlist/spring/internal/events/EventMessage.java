@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  *  01 | id (16) | at (8) | target | name | codec | body | common, or the length -1 | trace | mark
  * </pre>
  *
- * <p>The mark identifies the sender's last cache eviction. It is added when the event is sent,
- * which may be long after it was encoded, and is absent if there is none.
+ * <p>The optional mark identifies the sender's last cache eviction, so that a receiver can apply
+ * that eviction first. It is added when the event is sent, which may be long after it was encoded.
  *
  * @param at when it was published, in milliseconds since 1970
  * @param target {@link #ALL}, {@link #ONE_MEMBER} or the name of an application
@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param body the event, serialized with the publishing application's settings
  * @param common the event as standard JSON that every application can read; empty if it equals the
  *     body, null if there is no such form
- * @param trace the trace headers, with a two-byte length prefix; absent without a trace
+ * @param trace the trace headers, or empty. On the wire they have a two-byte length prefix, which
+ *     is omitted if there is neither a trace nor a mark
  */
 public record EventMessage(
     UUID id,
@@ -44,8 +45,8 @@ public record EventMessage(
   public static final String ONE_MEMBER = " ";
 
   /**
-   * The target of {@link #droppedNotice}. Releases that do not know it take it for another
-   * application's name, and discard the notice.
+   * The target of {@link #droppedNotice}. Older releases take this target for another application's
+   * name, and discard the notice.
    */
   static final String DROPPED = "memberlist:dropped";
 
@@ -55,7 +56,7 @@ public record EventMessage(
   private static final int FIXED_BYTES = 1 + 3 * Long.BYTES + 3 * Short.BYTES + 2 * Integer.BYTES;
   private static final int LONGEST_TEXT = 4096;
 
-  /** Returns the message that tells receivers of events that were dropped before being sent. */
+  /** Returns the message that tells receivers that events were dropped before being sent. */
   static byte[] droppedNotice() {
     return new EventMessage(new UUID(0, 0), 0, DROPPED, DROPPED, DROPPED, new byte[0], null)
         .encode();
@@ -81,7 +82,7 @@ public record EventMessage(
     return new EventMessage(id, at, target, name, codec, body, common, headers);
   }
 
-  /** Returns the same event in the form that members without channels read. */
+  /** Returns the same event in the format of older versions, which have no channels. */
   public Envelope toEnvelope(String origin) {
     return new Envelope(id.toString(), origin, at, name, codec, body, common);
   }
@@ -128,7 +129,10 @@ public record EventMessage(
     return new EventMessage(id, at, target, name, codec, body, common, trace(in));
   }
 
-  /** Appends an eviction mark to an encoded event, after an empty trace if it has no trace. */
+  /**
+   * Appends {@code mark}, the bytes that identify the sender's last cache eviction, to an encoded
+   * event. An event without a trace first gets a trace length of zero.
+   */
   static byte[] withMark(byte[] message, byte[] mark) {
     int markAt = markOffset(message);
     var marked = Arrays.copyOf(message, markAt + mark.length);
@@ -136,7 +140,10 @@ public record EventMessage(
     return marked;
   }
 
-  /** Returns the eviction mark of an encoded event, which {@link #decode} must have accepted. */
+  /**
+   * Returns the trailing bytes that identify the sender's last cache eviction, or an empty array.
+   * {@link #decode} must have accepted the message.
+   */
   static byte[] markOf(byte[] message) {
     int markAt = markOffset(message);
     return markAt < message.length ? Arrays.copyOfRange(message, markAt, message.length) : NO_MARK;

@@ -48,7 +48,9 @@ public final class EventReader {
     this.losses = losses;
   }
 
-  /** Delivers an event if a listener accepts its type. Returns false if it cannot be read. */
+  /**
+   * Delivers an event, or ignores it if its type is unknown. Returns false if it cannot be read.
+   */
   public boolean receive(Envelope envelope) {
     return receive(envelope, Traces.NO_TRACE);
   }

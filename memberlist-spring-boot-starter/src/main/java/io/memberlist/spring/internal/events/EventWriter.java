@@ -27,8 +27,8 @@ public final class EventWriter {
 
   /**
    * The base from which event IDs are derived, because a secure random UUID per event is slow. It
-   * is generated up front because that reads a file, which a publishing thread may be forbidden to
-   * do.
+   * is generated up front, because generating it may read a file, and some publishing threads must
+   * not block.
    */
   private final UUID firstId = UUID.randomUUID();
 
@@ -52,7 +52,8 @@ public final class EventWriter {
   }
 
   /**
-   * Encodes a message. If it is too large, the trace is left out, and then the {@code common} form.
+   * Encodes a message. If it is too large, leaves out the trace, then also the standard JSON copy
+   * ({@code common}), and finally throws.
    */
   public byte[] encode(EventMessage message, int backlogBytes) {
     // Check the size now. In a transaction, the channel would check it only after the commit.
@@ -135,7 +136,7 @@ public final class EventWriter {
 
   /**
    * Returns whether all fields are values that need none of the application's Jackson modules. Only
-   * then does the first event of a type tell how the later ones can be written.
+   * then can one event show that the standard mapper suits all events of its type.
    */
   private static boolean isPlain(Class<?> type) {
     var values = new RecordClusterEventCodec();

@@ -76,7 +76,10 @@ public final class HeardTypes {
     return open;
   }
 
-  /** Returns the event types of each transaction-only listener, keyed by {@code Class.method}. */
+  /**
+   * Returns the event types of each listener that runs only in a transaction, keyed by {@code
+   * Class.method}.
+   */
   Map<String, List<ResolvableType>> transactional() {
     return transactional;
   }
@@ -124,7 +127,7 @@ public final class HeardTypes {
             ? List.of(ResolvableType.forMethodParameter(method, 0, type))
             : Stream.of(listener.classes()).map(ResolvableType::forClass).toList();
     events.forEach(this::hear);
-    // @TransactionalEventListener overrides this attribute with its fallbackExecution.
+    // defaultExecution is false for a @TransactionalEventListener without fallbackExecution.
     if (!listener.defaultExecution()) {
       var name = ClassUtils.getUserClass(type).getSimpleName() + "." + method.getName();
       transactional.computeIfAbsent(name, any -> new ArrayList<>()).addAll(events);

@@ -18,8 +18,9 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The fields of a class whose values Jackson's annotations hide, wholly or in part. Such a value
- * may load itself from a database when it is used, or lead back to its owner.
+ * The fields of a class whose values Jackson's annotations may hide, wholly or in part. {@link
+ * Differences} skips them, because such a value may load itself from a database or lead back to its
+ * owner.
  */
 final class HiddenFields {
 

@@ -47,7 +47,7 @@ final class LocalEvents {
    * Creates an empty queue.
    *
    * @param name the name of the local node
-   * @param channel runs tasks in turn with the events of other members
+   * @param channel runs the deliveries, serialized with the events that it receives
    */
   LocalEvents(
       Supplier<String> name,

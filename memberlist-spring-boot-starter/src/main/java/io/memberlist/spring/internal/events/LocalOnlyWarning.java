@@ -35,7 +35,7 @@ public final class LocalOnlyWarning implements GenericApplicationListener {
     return type.isAnnotationPresent(ClusterEvent.class) && type != CacheEviction.class;
   }
 
-  /** Returns false, because only the delivering thread knows where an event comes from. */
+  /** Returns false, because this listener reads a thread-local to learn who published an event. */
   @Override
   public boolean supportsAsyncExecution() {
     return false;

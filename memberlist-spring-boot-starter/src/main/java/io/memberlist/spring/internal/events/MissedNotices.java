@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tells the listeners that they may have missed events. A listener reloads its data on each notice,
- * so notices of dropped events are rate-limited per sender: the first is sent at once, and later
- * ones at most once a second. Calls must be serialized with the channel's handler.
+ * Tells the listeners that they may have missed events. A listener may reload its data on each
+ * notice, so notices of dropped events are rate-limited per sender: the first is sent at once, and
+ * later ones at most once a second. Calls must be serialized with the channel's handler.
  */
 final class MissedNotices {
 
@@ -84,7 +84,9 @@ final class MissedNotices {
     }
   }
 
-  /** Resets the rate limit, because the node has dropped the timers that would have done so. */
+  /**
+   * Resets the rate limit after a restart, since a stopping node drops the timers that reset it.
+   */
   void restarted() {
     resting.clear();
   }

@@ -34,7 +34,7 @@ public final class SourceWarning {
   /** Warns if the event's source is a bean, unless its serialized bytes omit the source. */
   public void check(Object event, byte[] bytes) {
     if (event instanceof ApplicationEvent classic
-        && classic.getSource() != null // Java's serialization drops it
+        && classic.getSource() != null // The source is null after Java deserialization.
         && checked.add(List.of(event.getClass(), classic.getSource().getClass()))
         && new String(bytes, ISO_8859_1).toLowerCase(Locale.ROOT).contains("\"source\"")
         && isBean(ClassUtils.getUserClass(classic.getSource()))

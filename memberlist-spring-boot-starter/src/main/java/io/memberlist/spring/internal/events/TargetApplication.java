@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Sends events to the other instances of one application, and reports them as lost if no member,
- * not even the local one, runs it. Members that announce no application name also get the events,
- * and filter them. Thread-safe.
+ * Sends events to the other instances of one application, and reports them as lost if it is known
+ * that no member, not even the local one, runs it. Members that announce no application name also
+ * get the events, and filter them. Thread-safe.
  */
 final class TargetApplication {
 
@@ -79,7 +79,7 @@ final class TargetApplication {
     return absent;
   }
 
-  /** Warns once if the first event found no instance, and none has turned up since. */
+  /** Logs the pending warning of an unknown application, unless an instance of it has turned up. */
   synchronized void warnUnlessFound() {
     if (warningDue && !seen && namesOfOthers().stream().noneMatch(application::equalsIgnoreCase)) {
       losses.warn(

@@ -14,14 +14,20 @@ import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.ResolvableType;
 import org.springframework.transaction.event.TransactionalApplicationListener;
 
-/** Warns of listeners that Spring skips, because cluster events arrive outside a transaction. */
+/**
+ * Warns of transactional listeners for cluster events. Spring skips them, because those events
+ * arrive outside a transaction.
+ */
 public final class TransactionalListeners {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
   private TransactionalListeners() {}
 
-  /** Logs the warning. The beans are inspected only if there is any transactional listener. */
+  /**
+   * Warns if a transactional listener would miss cluster events. Inspects the beans only if the
+   * context has any transactional listener.
+   */
   public static void check(AbstractApplicationContext context, Supplier<ClusterEventTypes> types) {
     if (!CallerTransaction.PRESENT
         || context.getApplicationListeners().stream()

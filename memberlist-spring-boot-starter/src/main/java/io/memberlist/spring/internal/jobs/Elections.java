@@ -43,8 +43,8 @@ public final class Elections {
   }
 
   /**
-   * Hands over the coordinator role when the context closes. It is registered last, so that the
-   * application's own listeners run before the hand-over.
+   * Hands over the coordinator role when the context closes. This listener is registered late, so
+   * the application's own listeners normally run before the hand-over.
    */
   private record Retirement(ApplicationContext context, Coordinator election)
       implements ApplicationListener<ContextClosedEvent> {
@@ -52,7 +52,7 @@ public final class Elections {
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
       if (event.getApplicationContext() == context) {
-        var unused = election.handOver(); // The coordinator awaits this when it stops.
+        var unused = election.handOver(); // MemberlistCoordinator.stop waits for the hand-over.
       }
     }
   }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells a {@link JobGuard}, through a thread-local, why its method is being called.
  *
- * <p>Every job run starts as a task that calls the bean's proxy, so that {@code @Async},
+ * <p>A scheduled run starts as a task that calls the bean's proxy, so that {@code @Async},
  * observations, and the scheduler's decorator and error handler all apply. A {@link Due} call asks
  * for permission to run. If that is granted only later, the task runs again as a {@link Granted}
  * call.

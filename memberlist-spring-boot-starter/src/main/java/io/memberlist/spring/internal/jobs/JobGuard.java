@@ -24,7 +24,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
 import org.springframework.util.ReflectionUtils;
 
-/** Lets a bean's {@code @RunOnCoordinator} methods run only when the election permits it. */
+/** Intercepts a bean's {@code @RunOnCoordinator} methods, and runs, defers or skips each call. */
 public final class JobGuard implements MethodInterceptor {
 
   static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.coordinator");
@@ -38,8 +38,8 @@ public final class JobGuard implements MethodInterceptor {
       AtomicBoolean warned) {
 
     /**
-     * Classifies a call not made by the scheduler, for the warning if it is skipped. Null means no
-     * warning.
+     * Returns which warning to log if a call not made by the scheduler is skipped, or null for
+     * none.
      */
     @Nullable Occasion occasion(@Nullable Occasion ofThread, boolean switchedOff) {
       if (declared != null) {
@@ -195,7 +195,8 @@ public final class JobGuard implements MethodInterceptor {
     var method = invocation.getMethod();
     var carried = carriedBy(invocation);
     var caller = carried != null ? carried : caller(invocation);
-    // Check again here: a reactive method is called only once, then subscribed to at each due time.
+    // The carried context dates from the method call. A reactive method is called only once, then
+    // subscribed to at each due time, so also look for a pending call on this thread.
     var why = caller.why != null ? caller.why : JobCall.take(method);
     var run =
         why instanceof Granted granted
@@ -216,16 +217,17 @@ public final class JobGuard implements MethodInterceptor {
       Consumer<JobRun> late) {
     var method = invocation.getMethod();
     var guarded = guarded(method);
-    // A periodic task may call an unscheduled guarded method of the same name. That counts as an
-    // ordinary call.
+    // A Due is matched by method name only, so it can reach a guarded method of the same name that
+    // has no @Scheduled. If the task is periodic, that counts as a direct call.
     if (why instanceof Due due && (guarded.scheduled || due.instant != null)) {
-      // If the task belongs to another method of the same name, defer only this call, not the task.
+      // The task may belong to another method of the same name, which calls this one. A deferred
+      // run then repeats only this call, not the whole task.
       boolean ownTask = ScheduledJobs.isTaskOf(due.task, guarded.method, invocation.getProxy());
       return jobs.askScheduled(
           guarded.name,
           due,
           ownTask ? run -> new Granted(method, run).run(due.task) : late,
-          // This warning is for one-time jobs (initialDelay only), whose call is dropped.
+          // Warn if the call of a one-time job (one with only initialDelay) is dropped.
           () -> guarded.warnOnce(Occasion.START));
     }
     var arguments = Arrays.asList(invocation.getArguments());

@@ -47,8 +47,8 @@ final class JobMeters {
   }
 
   /**
-   * Registers the meters, but returns only the gauge that belongs to no job. Jobs come and go, so
-   * this class removes their meters itself.
+   * Registers the meters, and returns those that {@link FeatureMeters} should manage. The meters of
+   * individual jobs are not among them: jobs come and go, so this class removes those itself.
    */
   private synchronized List<Meter> bind(MeterRegistry found, Tags common) {
     registry = found;
@@ -62,8 +62,8 @@ final class JobMeters {
   }
 
   /**
-   * Adds a job's meters. Timers are registered up front, because rate queries miss a series' first
-   * value.
+   * Adds a job's meters. The timers are registered before the first run, which a rate query would
+   * otherwise miss.
    */
   synchronized void add(String job, Schedule schedule) {
     schedules.put(job, schedule);

@@ -45,8 +45,8 @@ public final class JobRunner {
   private static final Executor NEW_THREAD = new SimpleAsyncTaskExecutor("late-");
 
   /**
-   * How long to await the coordinator's answer. This expires only if its node has stopped or uses
-   * virtual time.
+   * How long to wait for the election to say whether a job may run now. The answer normally comes
+   * much sooner, but may not come if the node stops or uses virtual time.
    */
   private static final long ANSWER_SECONDS = 2;
 
@@ -62,8 +62,8 @@ public final class JobRunner {
   private final Map<String, JobTimes> times = new ConcurrentHashMap<>();
 
   /**
-   * For each job, the action that calls its method on the current bean. A refresh can replace the
-   * bean.
+   * For each job, the action that calls its method on the current bean. A Spring Cloud refresh can
+   * replace the bean.
    */
   private final Map<String, Consumer<JobRun>> calls = new ConcurrentHashMap<>();
 
@@ -160,15 +160,16 @@ public final class JobRunner {
    * Returns a run if a call by the scheduler may proceed now. Otherwise {@code late} may receive
    * one later.
    *
-   * @param skipped runs if the call is dropped because another instance runs the job
+   * @param skipped runs if the call is dropped because another instance runs the job; not used for
+   *     cron jobs
    */
   Optional<JobRun> askScheduled(String job, Due due, Consumer<JobRun> late, Runnable skipped) {
     var now = Instant.now();
     var instant = due.instant;
     var own = times.get(job);
     if (own != null) {
-      // If the scheduler calls slightly early, record the due time, so that the next one is
-      // computed after it.
+      // If the scheduler calls slightly early, record the due time instead of the current time.
+      // Otherwise the same due time would be reported as the next one.
       own.called(instant != null && instant.isAfter(now) ? instant : now);
       var unused = due.returned.thenAccept(own::returned);
     }
@@ -205,8 +206,8 @@ public final class JobRunner {
   }
 
   /**
-   * Gives the election the work for a due time that passed before this instance's scheduler
-   * started.
+   * Offers to run a job for a due time that passed before this instance's scheduler started. If the
+   * election permits that, {@code late} runs on the scheduler.
    */
   void supply(String job, Instant due, Executor scheduler, Consumer<JobRun> late) {
     election.due(
@@ -228,8 +229,8 @@ public final class JobRunner {
   }
 
   /**
-   * Like {@link #askScheduled}, for calls not made by the scheduler. Equal calls are deferred only
-   * once.
+   * Like {@link #askScheduled}, for calls not made by the scheduler. Equal calls that are deferred
+   * together are merged into one.
    */
   Optional<JobRun> askCalled(String job, Object call, Consumer<JobRun> late, Runnable skipped) {
     Function<Turn, JobRun> run = turn -> new JobRun(this, job, job, Cause.CALL, turn);
@@ -241,8 +242,8 @@ public final class JobRunner {
   }
 
   /**
-   * Runs the work on this thread if the election permits it now. If permitted later, it runs on the
-   * scheduler.
+   * Runs the work on this thread if the election permits it now. If permitted later, the work runs
+   * in the background, normally on the scheduler.
    */
   public void runOnce(String job, Instant due, Runnable work) {
     Consumer<Turn> late =

@@ -154,7 +154,7 @@ public final class JobShapes {
     return methods.stream().filter(method -> isGuarded(method) && isScheduled(method)).toList();
   }
 
-  /** Returns whether a proxy of the bean's interfaces would hide one of the methods. */
+  /** Returns whether a proxy of the bean's interfaces would lack a guarded or scheduled method. */
   public boolean needsClassProxy() {
     return methods.stream().anyMatch(method -> !isImplementation(method));
   }

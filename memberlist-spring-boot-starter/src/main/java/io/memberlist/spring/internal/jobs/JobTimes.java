@@ -30,7 +30,10 @@ final class JobTimes {
   private int openCalls;
   private @Nullable Kept kept;
 
-  /** The first due time that was refused although no other instance was assigned the job. */
+  /**
+   * The first due time whose run the election refused although no other instance was assigned the
+   * job; null if there is none.
+   */
   private @Nullable Instant unserved;
 
   JobTimes(Schedule schedule, Instant now) {
@@ -59,8 +62,8 @@ final class JobTimes {
   }
 
   /**
-   * Records that a due time was refused. {@code elsewhere} means that another instance is assigned
-   * the job.
+   * Records that the election refused the run for a due time. {@code elsewhere} means that another
+   * instance is assigned the job.
    */
   synchronized void refused(Instant due, boolean elsewhere, Job.@Nullable Run last) {
     if (elsewhere) {
@@ -82,7 +85,8 @@ final class JobTimes {
   }
 
   /**
-   * Returns when the scheduler's next call is due, which is in the past if the scheduler is busy.
+   * Returns when the scheduler's next call is due, which may be in the past if the scheduler is
+   * busy.
    */
   synchronized Optional<Instant> nextCall(Instant now) {
     var called = calledAt;
@@ -120,8 +124,9 @@ final class JobTimes {
   }
 
   /**
-   * Returns the refused due time that still needs a run, or empty if a run has ended since. If the
-   * next due time after {@code last} is later, returns that instead.
+   * Returns when the run that the election refused should start: at its due time, but not before
+   * the due time that follows the run {@code last}. Returns empty if no run was refused, or a run
+   * has ended since.
    */
   private Optional<Instant> unserved(Job.@Nullable Run last) {
     var due = unserved;

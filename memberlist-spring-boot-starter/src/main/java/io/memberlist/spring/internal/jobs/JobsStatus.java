@@ -90,8 +90,7 @@ public final class JobsStatus implements FeatureStatus {
   }
 
   /**
-   * Returns when an overdue job should have started. Due times before {@code notBefore} count as
-   * due then.
+   * Returns when an overdue job should have started, but no time earlier than {@code notBefore}.
    */
   private static Optional<Instant> waitingSince(
       JobView view, @Nullable JobTimes times, Instant now, Instant notBefore) {

@@ -74,7 +74,10 @@ public final class ManualRuns implements SmartLifecycle {
         && !runner.election().belongsToPeer(job);
   }
 
-  /** Runs a job on the instance that is assigned it. The future's dependent stages may block. */
+  /**
+   * Runs a job on the instance that is assigned it. The caller may attach blocking stages to the
+   * future.
+   */
   public CompletableFuture<Job.Run> runNow(String job) {
     var run = runner.isAlone() ? start(job, () -> {}) : requests.runNow(job);
     var result = new CompletableFuture<Job.Run>();
@@ -88,8 +91,8 @@ public final class ManualRuns implements SmartLifecycle {
                     failure instanceof RunNowException refusal ? report(job, refusal) : failure);
               }
             },
-            // If the run has already ended, no dependent stage exists yet, so it is safe to fall
-            // back to this thread.
+            // If the run has already ended, this thread may complete the result when no new thread
+            // is available: the caller cannot have attached a blocking stage yet.
             run.isDone() ? task -> HandOff.orRunHere(NEW_THREAD, task) : this::onNewThread);
     return result;
   }
@@ -118,7 +121,8 @@ public final class ManualRuns implements SmartLifecycle {
   }
 
   /**
-   * Logs and returns a refusal, because a caller that starts a long job may never check the future.
+   * Returns the exception for a failed request. Also logs it, because a caller that starts a long
+   * job may never check the future.
    */
   private RunNowException report(String job, RunNowException given) {
     boolean unscheduled =
@@ -131,8 +135,8 @@ public final class ManualRuns implements SmartLifecycle {
   }
 
   /**
-   * Starts a job here unless it is already running. The election cannot check that: it sees neither
-   * direct calls nor the runs of a sole instance.
+   * Starts a job here unless it is already running. The election's own check misses direct calls,
+   * and the runs of a test's only instance, which bypass the election.
    */
   private CompletableFuture<Job.Run> start(String job, Turn turn) {
     var method = methods.get(job);

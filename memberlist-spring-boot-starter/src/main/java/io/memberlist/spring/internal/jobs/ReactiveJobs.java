@@ -25,8 +25,8 @@ final class ReactiveJobs {
   private static final String FLOW = "kotlinx.coroutines.flow.Flow";
 
   /**
-   * Micrometer's key in Reactor's context, copied because its declaring class needs another
-   * library.
+   * The key of the current observation in Reactor's context. The value is copied, because the
+   * Micrometer class that declares it needs the optional context-propagation library.
    */
   private static final String OBSERVATION = "micrometer.observation";
 

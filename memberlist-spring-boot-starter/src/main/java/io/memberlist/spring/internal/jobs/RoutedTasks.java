@@ -7,7 +7,7 @@ import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Creates replacements for a Spring task that keep its scheduler qualifier and its name. */
+/** Creates replacements for a Spring task. Each keeps the task's scheduler qualifier and name. */
 final class RoutedTasks {
 
   private final Runnable original;
@@ -19,8 +19,8 @@ final class RoutedTasks {
   }
 
   /**
-   * Finds a task's method from its {@code toString}, for tasks that merely share a guarded method's
-   * name.
+   * Finds a task's method from its {@code toString}, or returns null. This serves tasks that are
+   * not jobs, but are wrapped because their method has the same name as a guarded one.
    */
   private static @Nullable ScheduledMethodRunnable byName(Runnable task) {
     var text = task.toString();
@@ -30,7 +30,7 @@ final class RoutedTasks {
       var method = ReflectionUtils.findMethod(type, text.substring(dot + 1));
       return method == null ? null : new ScheduledMethodRunnable(task, method);
     } catch (ClassNotFoundException | LinkageError e) {
-      return null; // The task is the application's own, not a @Scheduled method.
+      return null; // For example, the task is a plain Runnable, not a @Scheduled method.
     }
   }
 

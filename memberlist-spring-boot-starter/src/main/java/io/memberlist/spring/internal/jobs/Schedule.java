@@ -66,8 +66,8 @@ final class Schedule {
   private final List<Part> declared = new ArrayList<>();
 
   /**
-   * The parts as actually scheduled. They differ from {@code declared} if a placeholder has a
-   * random value.
+   * The parts as actually scheduled. They can differ from {@code declared}, for example if a
+   * placeholder has a random value.
    */
   private final List<Part> scheduled = new CopyOnWriteArrayList<>();
 
@@ -185,7 +185,8 @@ final class Schedule {
   }
 
   /**
-   * Returns whether all parts are cron expressions, whose due times are the same on all instances.
+   * Returns whether all parts are cron expressions, whose due times do not depend on when an
+   * instance started.
    */
   boolean isCron() {
     return parts().allMatch(Part::isCron);
@@ -211,7 +212,10 @@ final class Schedule {
     return instants.filter(Objects::nonNull).min(Comparator.naturalOrder());
   }
 
-  /** Returns when the job is next due after its last success, or after this instance's start. */
+  /**
+   * Returns when the job is next due after its last success. Without a success, counts from this
+   * schedule's creation plus the initial delay.
+   */
   Optional<Instant> afterSuccess(@Nullable Instant lastSuccess) {
     var after = lastSuccess != null ? lastSuccess : created.plus(initialDelay);
     return next(after, after);

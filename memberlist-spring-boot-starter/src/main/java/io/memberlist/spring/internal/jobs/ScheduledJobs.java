@@ -134,7 +134,7 @@ public final class ScheduledJobs {
     }
   }
 
-  /** Sets the registrar that supplies the observation registry for scheduled runs. */
+  /** Sets the registrar that supplies the observation registry for on-demand and catch-up runs. */
   public void observeWith(ScheduledTaskRegistrar tasks) {
     registrar = tasks;
   }
@@ -174,8 +174,8 @@ public final class ScheduledJobs {
   }
 
   /**
-   * Offers to make up a due time that the local scheduler never saw, if it matches the job's cron
-   * schedule here.
+   * Offers to run a job for a past due time that the local scheduler never saw. Does nothing unless
+   * that time matches the job's cron schedule on this instance.
    */
   public void fire(String name, Instant instant, CronScheduler scheduler) {
     var job = jobs.get(name);
@@ -189,8 +189,8 @@ public final class ScheduledJobs {
   }
 
   /**
-   * Returns a task equivalent to Spring's. Spring's own tasks cannot be told apart for two beans of
-   * one class.
+   * Returns a task that calls the job's method as Spring's task does. Spring's task is not reused,
+   * because it cannot be told apart from that of another bean of the same class.
    */
   private Runnable task(Job job) {
     return () -> {

@@ -8,7 +8,10 @@ import org.springframework.boot.task.ThreadPoolTaskSchedulerBuilder;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
-/** Applies the {@link TaskDecorator} of Spring Boot's scheduler to runs on other threads. */
+/**
+ * Applies the {@link TaskDecorator} of Spring Boot's scheduler to job runs that bypass that
+ * scheduler.
+ */
 final class SchedulerDecorator implements TaskDecorator {
 
   private final @Nullable BeanFactory beans;
@@ -28,8 +31,8 @@ final class SchedulerDecorator implements TaskDecorator {
     try {
       return decorator.decorate(task);
     } catch (RuntimeException e) {
-      // The scheduler cannot be using a decorator that fails here (for example, outside a web
-      // request), so skip it.
+      // A decorator that fails on a background thread, such as one that needs a web request, cannot
+      // be the scheduler's. So run the task without it.
       JobGuard.log.info(
           "The job runs without the TaskDecorator, which cannot be its scheduler's because it"
               + " refuses a task from a background thread: {}",

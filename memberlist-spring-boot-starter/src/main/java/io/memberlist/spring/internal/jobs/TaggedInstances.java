@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Identifies an application's instances by the starter's tags. Members without an application name,
- * such as those whose {@code Delegate} bean supplies its own metadata, count as one application and
- * are ranked by name.
+ * such as those whose {@code Delegate} bean supplies its own metadata, are ranked by node name.
+ * Those with metadata count as one application, and those without as another.
  */
 public final class TaggedInstances implements Roster {
 
@@ -50,8 +50,8 @@ public final class TaggedInstances implements Roster {
   }
 
   /**
-   * Warns if the local node has no application name, because all such members count as one
-   * application.
+   * Warns if the local node has no application name, because it may then share a coordinator with
+   * other unnamed applications.
    */
   public static void warnIfUnnamed(Memberlist node) {
     var local = node.node(node.config().name()).orElse(null);
@@ -121,7 +121,8 @@ public final class TaggedInstances implements Roster {
 
   /**
    * Predicts the coordinator from the member list alone. Returns empty if the node is not running,
-   * or the list is unsettled or too small.
+   * an instance has changed its state within {@code settleTime}, or fewer than {@code minMembers}
+   * are alive.
    */
   public Optional<String> oldest(Memberlist node, Duration settleTime, int minMembers) {
     if (node.status() != Memberlist.Status.RUNNING) {

@@ -23,7 +23,7 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Holds the node's single {@link Ownership}. This instance owns no keys until {@link #takePart} is
- * called, because the load balancer only needs to look up owners.
+ * called, so an application can look up owners, as its load balancer does, without becoming one.
  */
 public final class NodeOwnership implements NodeUser, AutoCloseable {
 
@@ -79,8 +79,9 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
   }
 
   /**
-   * Returns whether a member matches this instance's current application tag. A refresh can change
-   * that tag, but the instances still belong together.
+   * Returns whether {@code name} is this application's original name, and the member's application
+   * tag is absent or matches this instance's current one. A Spring Cloud refresh can change that
+   * tag, but the instances must keep sharing their keys.
    */
   private boolean isRenamedAlike(String name, Memberlist local, Node member) {
     return name.equalsIgnoreCase(application)

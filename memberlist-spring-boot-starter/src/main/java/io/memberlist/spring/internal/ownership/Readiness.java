@@ -22,9 +22,9 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.SmartApplicationListener;
 
 /**
- * Marks the instance as ready to own keys while it has joined, accepts traffic and is not shutting
- * down. The join status and the service announcement have no listeners, so they are polled on the
- * node's clock.
+ * Marks the instance as ready to own keys while it has joined, accepts traffic, is in service and
+ * is not shutting down. The join status and the service announcement have no listeners, so they are
+ * polled on the node's clock.
  */
 final class Readiness implements SmartApplicationListener, NodeWatcher {
 
@@ -45,8 +45,8 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
   private @Nullable ReadinessState heard;
 
   /**
-   * Whether to ignore that the service announcement is down. True for a sole instance until it is
-   * first up.
+   * Whether the instance may own keys although {@link #announcement} is not up yet. True for an
+   * instance that starts alone, as in a test, until the announcement is first up.
    */
   private boolean early;
 
@@ -107,7 +107,7 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
     if (!(event instanceof MemberlistFailedEvent)) {
       follow(event);
     } else if (!timers.isRunning()) {
-      // This calls the application's listeners, so it must run without the lock.
+      // This may call the application's listeners, so it must run without the lock.
       ownership.setReady(false);
     }
   }
@@ -165,8 +165,8 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
   }
 
   /**
-   * Returns whether the node has joined or has nobody to join. A manual join counts while no
-   * automatic attempt is scheduled.
+   * Returns whether the node has joined or has nobody to join. Knowing another member, as after a
+   * manual join, also counts unless an automatic join attempt is scheduled.
    */
   private boolean hasJoined() {
     var join = board.status();
@@ -175,8 +175,8 @@ final class Readiness implements SmartApplicationListener, NodeWatcher {
   }
 
   private void declare(boolean ready) {
-    // Check the actual status too, because a failure's setReady(false) can arrive after the
-    // restart's setReady(true).
+    // Check the ownership's status too. If the node fails and restarts, the setReady(false) for the
+    // failure can arrive after the setReady(true) for the restart.
     if (ready != declared || (ready && ownership.status() == ManagedOwnership.Status.NOT_READY)) {
       try {
         ownership.setReady(ready);

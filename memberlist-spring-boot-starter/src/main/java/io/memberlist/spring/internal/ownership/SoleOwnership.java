@@ -17,7 +17,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Gives all keys to an instance while it is alone, and otherwise delegates to the real ownership.
+ * Gives all keys to an instance while it is alone and ready, and otherwise delegates to the real
+ * ownership.
  */
 final class SoleOwnership implements Ownership {
 
@@ -32,8 +33,8 @@ final class SoleOwnership implements Ownership {
   }
 
   /**
-   * Returns whether this instance owns all keys. Also checks the real ownership, which may include
-   * untagged simulated peers.
+   * Returns whether this instance owns all keys. {@code alone} goes by application tags, so this
+   * also checks the real ownership, which can include a test's simulated peers that have no tag.
    */
   private boolean ownsAll() {
     return alone.getAsBoolean()

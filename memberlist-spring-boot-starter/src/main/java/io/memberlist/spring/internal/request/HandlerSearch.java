@@ -14,8 +14,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils.MethodFilter;
 
 /**
- * Finds the methods that answer requests. Every application runs this, so it skips the classes of
- * Spring and of the starter, and creates no bean unless it finds such a method.
+ * Finds the methods that answer requests. Every application runs this, so it skips Spring's classes
+ * and the starter's auto-configuration, and inspects the types of beans rather than their
+ * instances.
  */
 public final class HandlerSearch {
 

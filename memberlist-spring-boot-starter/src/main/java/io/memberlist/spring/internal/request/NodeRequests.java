@@ -146,7 +146,8 @@ public final class NodeRequests implements NodeUser, AutoCloseable {
             "request '%s' can have only one handler, and %s answers it already"
                 .formatted(type.name(), other));
       }
-      // During shutdown, never answer, so that the asker reports this instance as missing.
+      // Once beans are being destroyed, leave requests unanswered, so that the asker reports this
+      // instance as missing.
       requests.handleAsync(
           type,
           (asker, request) ->

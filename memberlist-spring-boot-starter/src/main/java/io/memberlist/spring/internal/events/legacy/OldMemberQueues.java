@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends messages to members without channels, one stream for each message. Every member with
  * waiting messages has a thread, so that an unresponsive one delays no other. A failed send is
- * repeated, which is safe because those members recognise a duplicate. A member that turns out to
- * be a Go program gets nothing.
+ * repeated for up to a minute, which is safe because those members recognise a duplicate. A member
+ * that turns out to be a Go program gets nothing.
  */
 public final class OldMemberQueues {
 
@@ -47,7 +47,8 @@ public final class OldMemberQueues {
   }
 
   /**
-   * Queues a message. It is built only when it is sent, so that its padding takes no memory here.
+   * Queues a message. It is built only when it is sent, because {@link OldMembers#encode} pads
+   * messages, which would waste memory in the queue.
    */
   public void add(String member, int size, Supplier<byte[]> message) {
     unlessGoProgram(member, size, to -> node.sendReliable(to, message.get()));
@@ -55,7 +56,7 @@ public final class OldMemberQueues {
 
   /**
    * Queues an action, which is skipped for a Go program and repeated if it throws. It counts as
-   * {@code size} bytes towards the limit.
+   * {@code size} bytes towards {@link #MOST_BYTES}.
    */
   synchronized void unlessGoProgram(String member, int size, Consumer<Node> action) {
     var sender = senders.get(member);

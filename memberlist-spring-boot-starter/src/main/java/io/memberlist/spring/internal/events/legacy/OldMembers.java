@@ -33,12 +33,12 @@ public final class OldMembers {
   /** Limits the set of publisher names, because other members can send any number. */
   private static final int MOST_PUBLISHERS = 10_000;
 
-  /** The upper bound for the gossip size limit, since a larger envelope fits into no packet. */
+  /** Caps the configured {@code maxGossipBytes}, since a larger envelope fits into no packet. */
   private static final int LARGEST_GOSSIP_BYTES = 1500;
 
   /**
    * The cached result of checking whether a member is a Go program. It holds only for this address
-   * and incarnation, since another may belong to a different program.
+   * and incarnation, since the member may be a different program once either changes.
    */
   private record Identity(String address, long incarnation, boolean go) {
     static Identity of(Node member, boolean go) {
@@ -109,9 +109,9 @@ public final class OldMembers {
   }
 
   /**
-   * Returns whether a member without channels should get events. A known Go program never does.
-   * Otherwise {@code send-to-old-members} decides if it is set, or else whether the member has
-   * published events or its metadata looks like a Spring application's.
+   * Returns whether a member without channels should get events. A known Go program never does. For
+   * others, the property {@code send-to-old-members} decides. If it is unset, a member gets events
+   * if it has published some or its metadata looks like a Spring application's.
    */
   public boolean isApplication(Node member, Memberlist node) {
     if (Identity.of(member, true).equals(identities.get(member.name()))) {

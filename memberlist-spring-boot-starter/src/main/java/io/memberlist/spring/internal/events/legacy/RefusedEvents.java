@@ -20,7 +20,7 @@ public record RefusedEvents(
    * Resends or reports the messages that a member has refused.
    *
    * @param targeted whether any event has been sent to a specific member or application; if not,
-   *     only the messages for older applications need decoding
+   *     there is no loss to report
    */
   public void take(Node member, Refusal reason, Iterable<byte[]> messages, boolean targeted) {
     boolean application = reason == Refusal.NO_CHANNELS && old.isApplication(member, node);
