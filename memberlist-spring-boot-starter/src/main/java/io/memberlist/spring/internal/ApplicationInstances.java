@@ -12,8 +12,9 @@ import org.springframework.util.StringUtils;
 /**
  * Determines this application's name, and which members are instances of an application.
  *
- * <p>A member names its application in a tag. The tag is absent if a {@code Delegate} supplies the
- * metadata, if the application's own tags leave no room, and in other programs.
+ * <p>A member names its application in a tag. The tag can be missing, for example if a {@code
+ * Delegate} supplies the metadata, if the application's own tags leave no room, or if the member
+ * does not use this starter.
  */
 public final class ApplicationInstances {
 
@@ -32,7 +33,9 @@ public final class ApplicationInstances {
     return nameIn(environment, environment.getProperty("memberlist.discovery.service-id"));
   }
 
-  /** Like {@link #nameIn(Environment)}, with the service ID of a properties bean. */
+  /**
+   * Like {@link #nameIn(Environment)}, but takes the value of {@code service-id} as an argument.
+   */
   public static String nameIn(Environment environment, @Nullable String serviceId) {
     return Stream.of(serviceId, environment.getProperty("spring.application.name"))
         .filter(StringUtils::hasText)
@@ -50,8 +53,8 @@ public final class ApplicationInstances {
   }
 
   /**
-   * Returns whether a member announces this application name or none. Use it only for messages that
-   * a wrong receiver can discard.
+   * Returns whether a member announces this application name or none. One that announces none may
+   * still belong to another application.
    */
   public static boolean mayRun(String application, Node member) {
     return match(application, member) != Match.NO;
@@ -77,7 +80,8 @@ public final class ApplicationInstances {
 
   /**
    * Returns whether two members take part in the same coordinator election. Application names are
-   * compared case-sensitively, because all released versions must agree on the answer.
+   * compared case-sensitively, as in earlier releases, because members of different releases must
+   * agree on who takes part.
    */
   public static boolean shareCoordinator(Node one, Node other) {
     return haveSameTag(one, other) && (isNamed(one) || bothOrNeitherHaveMetadata(one, other));

@@ -26,8 +26,8 @@ public final class FeatureMeters implements ApplicationListener<ContextRefreshed
   }
 
   /**
-   * Registers the meters once the context has been refreshed. They cannot be registered earlier,
-   * because one of the registry's binders may itself need the feature.
+   * Registers the meters once the context has been refreshed. Looking up the registry earlier could
+   * cause a dependency cycle, because a {@code MeterBinder} may itself need the feature.
    */
   public static FeatureMeters register(
       ConfigurableApplicationContext context, BiFunction<MeterRegistry, Tags, List<Meter>> binder) {

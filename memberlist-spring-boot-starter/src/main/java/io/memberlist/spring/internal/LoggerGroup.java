@@ -40,7 +40,8 @@ final class LoggerGroup implements SmartApplicationListener {
     if (event instanceof ApplicationEnvironmentPreparedEvent prepared) {
       addProperty(prepared.getEnvironment());
     } else if (event instanceof ApplicationPreparedEvent prepared) {
-      // Spring Boot registers its groups as a bean for this same event, after this listener.
+      // Add the group later, because Spring Boot registers its LoggerGroups bean only after this
+      // listener has run.
       prepared.getApplicationContext().addBeanFactoryPostProcessor(LoggerGroup::addToActuator);
     }
   }

@@ -13,7 +13,7 @@ public interface NodeUser {
 
   /**
    * Stops calling the application, whose beans are about to be destroyed. The application can still
-   * send messages. Spring creates no bean after this.
+   * send messages. This is the last chance to have Spring create a lazy bean.
    *
    * @param timeout how long this may wait for listeners to receive their queued events
    */

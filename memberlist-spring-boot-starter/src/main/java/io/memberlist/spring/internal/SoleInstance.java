@@ -7,8 +7,9 @@ import org.springframework.core.env.Environment;
 
 /**
  * Tells whether an instance that started alone, as in a test, is still the only one of its
- * application. While it is, it runs jobs and owns keys without agreement from others. So a test
- * gets them at once, and does not lose them at a breakpoint or when virtual time advances.
+ * application. While it is, it runs jobs and owns keys without agreement from others. So in a test
+ * it is the coordinator and owner at once, and remains so after a breakpoint or a jump in virtual
+ * time.
  */
 public final class SoleInstance {
 

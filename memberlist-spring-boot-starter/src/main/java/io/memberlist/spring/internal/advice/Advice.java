@@ -17,8 +17,8 @@ import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
  * Logs which state and jobs of the application are still per instance, once a second instance
- * appears. Each item is logged once, and each log entry ends with what the {@link Checks} cannot
- * detect.
+ * appears. Each item is logged once, and each log entry ends with a note on what the {@link Checks}
+ * cannot detect.
  */
 public final class Advice implements ApplicationListener<ContextRefreshedEvent> {
 

@@ -32,10 +32,10 @@ import org.springframework.scheduling.config.Task;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Finds the application's jobs that run on every instance. It skips those that must not be limited
- * to the coordinator: a bean that uses {@link Ownership} serves its keys on every instance, and a
- * one-time job after startup would be skipped in a rolling update, where no new instance is the
- * coordinator.
+ * Finds the application's jobs that run on every instance. Two kinds are left out, because they
+ * must not be limited to the coordinator. Jobs of a bean that uses {@link Ownership} work on each
+ * instance's own keys. One-time jobs at startup would not run in a rolling update, because an old
+ * instance is then still the coordinator.
  */
 final class Jobs {
 
@@ -100,8 +100,9 @@ final class Jobs {
   }
 
   /**
-   * Returns the classes that schedule jobs in code. These have a task that Spring lists, or hold a
-   * scheduler, whose directly submitted tasks cannot be listed.
+   * Returns the classes that seem to schedule jobs in code and use neither the coordinator nor
+   * ownership. Using a scheduler is enough to count, because tasks submitted directly to it cannot
+   * be listed.
    */
   Set<String> scheduledInCode() {
     var names = new TreeSet<>(withScheduler.obtain());
@@ -118,8 +119,8 @@ final class Jobs {
 
   /**
    * Returns the application class of a task, parsed from its {@code toString} because Spring hides
-   * the runnable. The task of a {@code @Scheduled} method prints only the method's name, so it does
-   * not match.
+   * the runnable. The result is empty for a {@code @Scheduled} method, whose text does not match
+   * {@link #CLASS_OF_TASK}.
    */
   private Optional<String> ownClassOf(Task task) {
     var text = CLASS_OF_TASK.matcher(task.toString());
@@ -129,7 +130,8 @@ final class Jobs {
   }
 
   /**
-   * Returns the bean classes that use a scheduler, except configurers that just pass it to Spring.
+   * Returns the bean classes that use a scheduler, except configurers, which usually just pass it
+   * to Spring.
    */
   private Set<String> findClassesWithScheduler() {
     var configurers = own.present(SchedulingConfigurer.class.getName(), STOMP_CONFIGURER);

@@ -67,8 +67,8 @@ final class LocalData {
   }
 
   /**
-   * Returns whether the type is a cache manager that keeps its entries in this process. One that
-   * extends another library's manager, such as Redis's, is assumed not to.
+   * Returns whether the type is a cache manager that seems to keep its entries in this process. One
+   * that extends another library's manager, such as Redis's, is assumed not to.
    */
   private static boolean isLocalManager(Class<?> type, OwnBeans own) {
     return CacheManager.class.isAssignableFrom(type)
@@ -78,7 +78,8 @@ final class LocalData {
   }
 
   /**
-   * Returns the native caches that belong to a {@code CacheManager}, which cache eviction covers.
+   * Returns the native caches that belong to a {@code CacheManager}. The starter's cache eviction
+   * can reach these.
    */
   private static Set<Object> behindCacheManagers(
       ConfigurableListableBeanFactory beans, OwnBeans own) {

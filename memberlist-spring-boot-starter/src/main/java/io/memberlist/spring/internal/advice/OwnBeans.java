@@ -17,10 +17,13 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Distinguishes the application's beans from those of libraries. Their classes are read once. */
+/**
+ * Distinguishes the application's beans from those of libraries. The beans are inspected once, at
+ * first use.
+ */
 final class OwnBeans {
 
-  /** A bean of one of the application's classes, without the fields that a library declares. */
+  /** One of the application's beans. Its fields exclude those inherited from a library's class. */
   record Bean(String name, Class<?> type, List<Method> methods, List<Field> fields) {
 
     String className() {

@@ -20,7 +20,7 @@ public final class FrozenSettings {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 
-  /** The only one of these settings that can still be switched off at run time. */
+  /** The only setting that can still be switched off at run time after AOT processing. */
   public static final String WEBSOCKET = "memberlist.websocket.enabled";
 
   static final String BEAN = FrozenSettings.class.getName();

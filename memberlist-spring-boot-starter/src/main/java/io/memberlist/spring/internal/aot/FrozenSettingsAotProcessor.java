@@ -16,7 +16,7 @@ final class FrozenSettingsAotProcessor implements BeanFactoryInitializationAotPr
   public @Nullable BeanFactoryInitializationAotContribution processAheadOfTime(
       ConfigurableListableBeanFactory beans) {
     if (!beans.containsSingleton(FrozenSettings.BEAN)) {
-      return null; // this context, such as a load balancer's, has none of the starter's switches
+      return null; // The starter read no on/off property in this context, e.g. a load balancer's.
     }
     var environment =
         beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class);

@@ -18,12 +18,15 @@ import org.springframework.messaging.support.MessageBuilder;
 
 /**
  * Writes an event as the JSON that a broker would carry, and reads it with the bus's converter,
- * which knows only the types that were scanned. Acknowledgements use MessagePack instead, because
- * reading their JSON would load whatever class it names.
+ * which knows only the event types found by the bus's class path scan. Acknowledgements use
+ * MessagePack instead, because reading their JSON would load whatever class it names.
  */
 public final class BusCodec {
 
-  /** Matches a leading {@code type} field. Jackson writes it first, and uses the first it reads. */
+  /**
+   * Matches the event's {@code type} field at the start of the JSON, where Jackson writes it. If
+   * the field is repeated, Jackson uses the first.
+   */
   private static final Pattern TYPE =
       Pattern.compile("\\s*\\{\\s*\"type\"\\s*:\\s*\"([^\"\\\\]*)\"");
 

@@ -18,8 +18,8 @@ import org.springframework.core.SpringProperties;
 import org.springframework.core.env.Environment;
 
 /**
- * Builds the node's configuration from the preset and the properties that override it. All
- * violations are reported at once.
+ * Builds the node's configuration from the preset and the properties that override it. Invalid
+ * properties are reported together, except for invalid keys.
  */
 public final class ConfigFactory {
 
@@ -57,7 +57,10 @@ public final class ConfigFactory {
     return NodeNames.defaultName(freePort ? 0 : properties.getBindPort());
   }
 
-  /** Lets the node take a free port, if the default is taken and all seeds are on this machine. */
+  /**
+   * Lets the node take a free port if the default is taken, provided that no port is configured and
+   * all seeds are loopback addresses with the default port.
+   */
   public Config withPortFallback(Config config, BooleanSupplier noOtherSeeds) {
     return mayTakeFreePort
         ? config.toBuilder()
@@ -96,8 +99,8 @@ public final class ConfigFactory {
 
   /**
    * Returns whether this is a training run ({@code spring.context.exit=onRefresh}), which exits
-   * before the node starts and so needs no real key. The flag is read where Spring reads it, not
-   * from the environment, or a normal run could get a random key.
+   * before the node starts and so needs no real key. Spring ignores this flag in the {@code
+   * Environment}, so reading it from there could give a normal run a random key.
    */
   private static boolean isTrainingRun() {
     return DefaultLifecycleProcessor.ON_REFRESH_VALUE.equalsIgnoreCase(
@@ -135,8 +138,8 @@ public final class ConfigFactory {
   }
 
   /**
-   * Builds the configuration, or throws one exception with the violations that the core, the
-   * starter and other properties have found.
+   * Builds the configuration, or throws one exception that lists the violations found by the core
+   * and the starter, and those in {@code others}.
    *
    * @param others the violations of other properties beans
    */

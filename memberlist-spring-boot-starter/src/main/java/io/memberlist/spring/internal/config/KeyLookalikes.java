@@ -31,8 +31,8 @@ public final class KeyLookalikes {
   }
 
   /**
-   * Masks the end of a property name if it may be a key. That happens when a value is in braces,
-   * which YAML reads as part of the name.
+   * Masks the end of a property name if it may be a key. A key gets into the name when the value is
+   * written in braces, which YAML reads as a nested map.
    */
   static String masked(String name) {
     var before = BEFORE_KEY.matcher(name);

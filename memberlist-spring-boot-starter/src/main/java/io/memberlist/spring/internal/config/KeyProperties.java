@@ -20,7 +20,8 @@ import org.springframework.core.env.Environment;
  * and decoded here, so that a binding failure never prints one.
  *
  * @param primary the primary key, or null if the first of the others is primary
- * @param declaredProperty the key property that is present, even if empty, or null if none is
+ * @param declaredProperty the key property that is present, even if empty; null if none is, or if
+ *     the keys come from a file or custom connection details
  */
 record KeyProperties(
     @Nullable SourcedKey primary, List<SourcedKey> others, @Nullable String declaredProperty) {
@@ -94,7 +95,7 @@ record KeyProperties(
     }
   }
 
-  /** Substitutes random keys for those whose variable is unset. This is for tests only. */
+  /** Replaces empty keys and unresolved placeholders with random keys. This is for tests only. */
   KeyProperties withRandomForUnset() {
     var first =
         primary == null && others.isEmpty() && declaredProperty != null
@@ -125,8 +126,9 @@ record KeyProperties(
    * Returns the {@code Keyring} bean or a keyring of the configured keys, or null if there is
    * neither. The primary key may also be listed among the other keys.
    *
-   * @throws InvalidMemberlistKeyException if a key is invalid, or if a key property is empty: an
-   *     unset variable must not silently disable encryption
+   * @throws InvalidMemberlistKeyException if a key is invalid or repeated, if there are both keys
+   *     and a bean, or if there is only an empty key property: an unset variable must not silently
+   *     disable encryption
    */
   @Nullable Keyring keyring(@Nullable Keyring bean) {
     var first = primary != null ? primary : others.isEmpty() ? null : others.get(0);

@@ -31,7 +31,8 @@ public final class KeyRequirement {
     this.node = node;
     this.risk = risk;
     var binder = Binder.get(environment);
-    // Check the bind address too, because an application's Config bean may ignore 'standalone'.
+    // 'standalone' waives the key only if the node really binds to loopback, because an
+    // application's Config bean may ignore that property.
     this.waived =
         MockedNodes.isMock(node)
             || binder.bind(WAIVER, Boolean.class).orElseGet(() -> false)

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * port and so becomes the seed, and the others take free ports. If any seed is elsewhere, a busy
  * port remains an error, because other members expect this instance at the default port.
  *
- * @param noOtherSeeds tells whether no other source supplies seeds. It is called only if the port
- *     is taken, because it creates the seed providers
+ * @param noOtherSeeds tells whether the seeds property is the only source of seeds. It is called
+ *     only if the port is taken, because it creates the seed providers
  */
 public record LocalPort(TransportFactory transports, BooleanSupplier noOtherSeeds)
     implements TransportFactory {
@@ -45,7 +45,8 @@ public record LocalPort(TransportFactory transports, BooleanSupplier noOtherSeed
 
   /**
    * Returns whether the default port is taken now, in which case the node needs a unique name.
-   * Instances that start at the same time all find it free, and are renamed when they join.
+   * Instances that start at the same time may all find it free and choose the same name. The clash
+   * is then resolved by renaming at the join.
    */
   static boolean isTaken(String bindAddr) {
     var ip = IpAddress.parse(bindAddr);

@@ -13,7 +13,7 @@ public final class MockedNodes {
     return node.config() == null;
   }
 
-  /** Returns the node. A mock has no channels, so it is replaced by a node that never starts. */
+  /** Returns the node itself or, for a mock, an unstarted real node, which can open channels. */
   public static Memberlist orStandIn(Memberlist node) {
     return isMock(node) ? Memberlist.of(Config.lan().name("mock").build()) : node;
   }

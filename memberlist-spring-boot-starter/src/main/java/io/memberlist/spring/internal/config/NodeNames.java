@@ -13,7 +13,10 @@ public final class NodeNames {
 
   private NodeNames() {}
 
-  /** Returns the host name, followed by a non-default port, or by a random suffix for port 0. */
+  /**
+   * Returns the host name, with the port appended unless it is the default. For port 0, a random
+   * suffix is appended instead.
+   */
   public static String defaultName(int bindPort) {
     return defaultName(hostName(), bindPort);
   }

@@ -16,8 +16,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Warns at startup about settings that Boot accepts but that are probably mistakes: unknown {@code
- * memberlist} properties, lists for a single value, durations without a unit, and unresolved
+ * Warns at startup about settings that Boot accepts but that are probably mistakes, such as unknown
+ * {@code memberlist} properties, lists for a single value, durations without a unit, and unresolved
  * placeholders.
  */
 public final class PropertyAdvice {
@@ -131,7 +131,10 @@ public final class PropertyAdvice {
     }
   }
 
-  /** Returns whether this is {@code MEMBERLIST_PORT} with a number, not Kubernetes' URL. */
+  /**
+   * Returns whether this is {@code MEMBERLIST_PORT} set to a number. Kubernetes sets that variable
+   * to a URL, so a number comes from the user.
+   */
   private static boolean isPort(PropertySource<?> source, String name) {
     return name.equalsIgnoreCase("memberlist_port")
         && String.valueOf(source.getProperty(name)).matches("\\d+");
@@ -209,7 +212,10 @@ public final class PropertyAdvice {
     }
   }
 
-  /** Warns of an unresolved placeholder, which could give every instance the same name. */
+  /**
+   * Warns of an unresolved placeholder. Spring keeps it as literal text, so in {@code
+   * memberlist.name} it would give every instance the same name.
+   */
   private void checkPlaceholder(PropertySource<?> source, String name) {
     var unresolved = PLACEHOLDER.matcher(value(source, name));
     if (unresolved.find() && loggedOnce.add(name)) {
@@ -238,8 +244,8 @@ public final class PropertyAdvice {
   }
 
   /**
-   * Logs if whitespace or quotes were stripped from the label. Other implementations may keep them,
-   * and so end up in a different cluster.
+   * Logs if whitespace or quotes were stripped from the label. Other memberlist implementations may
+   * keep them, and their nodes would then form a separate cluster.
    */
   private void checkLabel(PropertySource<?> source, String name) {
     var text = value(source, name);

@@ -7,13 +7,14 @@ import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 /** Translates the core's setting names into property names. */
 public final class PropertyNames {
 
-  /** Matches camel-case words, which in a message can only be setting names. */
+  /** Matches camel-case words, which in the core's violation messages are setting names. */
   private static final Pattern SETTING = Pattern.compile("\\b[a-z]+([A-Z][a-z]+)+\\b");
 
   private PropertyNames() {}
 
   /**
-   * Returns, for example, {@code memberlist.rejoin.forget-after} for {@code rejoin.forgetAfter}.
+   * Returns a setting's property name, such as {@code memberlist.rejoin.forget-after} for {@code
+   * rejoin.forgetAfter}.
    */
   public static String of(String setting) {
     return "memberlist." + DataObjectPropertyName.toDashedForm(setting);

@@ -20,7 +20,7 @@ final class TestKeys {
 
   private TestKeys() {}
 
-  /** Returns the key itself, or a random one if it is empty or an unresolved placeholder. */
+  /** Returns the key itself, or a random one if it is empty or an unresolved Spring placeholder. */
   static String orRandom(String property, String key) {
     if (!key.isEmpty() && !key.startsWith("${")) {
       return key;

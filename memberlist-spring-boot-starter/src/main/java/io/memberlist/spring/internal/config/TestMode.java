@@ -22,7 +22,8 @@ public final class TestMode {
   public static final String PEERS = "memberlist.test.peers";
 
   /**
-   * The test starter sets this to the seeds that a test takes from a profile in the main resources.
+   * The test starter sets this to the seeds if they come from a profile in the main resources. They
+   * may lead to real instances, so using one causes a warning.
    */
   public static final String PROFILE_SEEDS = "memberlist.test.profile-seeds";
 
@@ -30,7 +31,7 @@ public final class TestMode {
 
   private TestMode() {}
 
-  /** Returns whether the application runs in a test. */
+  /** Returns whether the test starter is active or {@code memberlist.standalone} is true. */
   public static boolean isOn(Environment environment) {
     return isSet(environment, STANDALONE) || isSet(environment, ENABLED);
   }

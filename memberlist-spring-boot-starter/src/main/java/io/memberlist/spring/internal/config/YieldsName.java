@@ -23,10 +23,11 @@ import org.springframework.core.type.MethodMetadata;
 import org.springframework.util.ClassUtils;
 
 /**
- * Skips a {@code @Bean} method if the application already has a bean of that name, for example from
- * a class {@code MemberlistConfig}. The method's class must import {@link Registrar}, which then
- * defines the bean under another name. The registrar ignores the method's other annotations, so use
- * this only for a bean that must exist whenever there is no other of its type.
+ * Skips a {@code @Bean} method if the application already has a bean of that name, as when its own
+ * configuration class is called {@code MemberlistConfig}. The method's class must import {@link
+ * Registrar}, which then defines the bean under another name. The registrar ignores the method's
+ * other annotations, so use this only for a bean that must exist whenever there is no other of its
+ * type.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
@@ -92,7 +93,10 @@ public @interface YieldsName {
       return names;
     }
 
-    /** Returns whether the starter defines the node, and Spring would not inject this bean. */
+    /**
+     * Returns whether the starter defines the node and the named bean is excluded from autowiring
+     * by type, so that the node would not get it.
+     */
     private boolean isHiddenFromStartersNode(ConfigurableListableBeanFactory factory, String name) {
       return factory.containsBeanDefinition(name)
           && factory.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition

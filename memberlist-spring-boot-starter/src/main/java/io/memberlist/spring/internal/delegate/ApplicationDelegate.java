@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps the application's {@link Delegate} bean. An exception from the bean fails the start, update
- * or state exchange that called it, but is only logged when sending or receiving messages.
+ * or state exchange that called it. One from {@code notifyMsg} or {@code getBroadcasts} is only
+ * logged.
  */
 public final class ApplicationDelegate implements Delegate {
 

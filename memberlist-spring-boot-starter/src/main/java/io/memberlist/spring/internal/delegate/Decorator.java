@@ -1,9 +1,9 @@
 package io.memberlist.spring.internal.delegate;
 
 /**
- * Replaces {@code UnaryOperator} as a bean type, because Spring Cloud Stream would mistake such a
- * bean for one of the application's functions. It is generic so that code compiled against {@code
- * UnaryOperator.apply} still links.
+ * Wraps an object. It is used instead of {@code UnaryOperator}, whose beans Spring Cloud Stream
+ * would mistake for the application's functions. Its erased {@code apply} signature is the same, so
+ * code compiled when {@code NodeDecorator} was a {@code UnaryOperator} still links.
  */
 public interface Decorator<T> {
 

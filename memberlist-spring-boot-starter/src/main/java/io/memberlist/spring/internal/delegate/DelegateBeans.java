@@ -75,7 +75,7 @@ public final class DelegateBeans {
   /**
    * Returns the handler of user messages and state: the application's {@link Delegate} bean, or
    * else a dispatcher to the {@link NodeMessages} beans. Spring throws if there are several
-   * delegates.
+   * delegate beans and none is primary.
    *
    * @param fallback receives the messages that nothing else handles
    */
@@ -95,8 +95,9 @@ public final class DelegateBeans {
   }
 
   /**
-   * Adds the starter's delegates to a configuration that lacks them, either because it is the
-   * application's own bean or because a customizer replaced them.
+   * Adds the starter's event and conflict delegates to a configuration that lacks its event
+   * delegate, either because it is the application's own bean or because a customizer replaced that
+   * delegate.
    */
   public static Config withStarterDelegates(
       Config config,
@@ -136,7 +137,7 @@ public final class DelegateBeans {
     return delegates;
   }
 
-  /** Returns the application's beans in order, followed by the event publisher. */
+  /** Returns the beans of a type in order. If the event publisher is one of them, it comes last. */
   private <T> List<DelegateBean<T>> lookUp(Class<T> type) {
     var targets = new ArrayList<>(beanFactory.getBeanProvider(type).orderedStream().toList());
     targets.sort(Comparator.comparing(MemberlistEventPublisher.class::isInstance));

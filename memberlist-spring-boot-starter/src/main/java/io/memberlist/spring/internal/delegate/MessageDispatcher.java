@@ -37,7 +37,10 @@ record MessageDispatcher(List<NodeMessages> handlers, Consumer<byte[]> fallback)
     return messages;
   }
 
-  /** Exposes the queue if there is at most one, so gossip can idle while it is empty. */
+  /**
+   * Returns the only broadcast queue, so that gossip can idle while it is empty, or null if several
+   * handlers each have one.
+   */
   @Override
   public @Nullable TransmitLimitedQueue broadcastQueue() {
     return switch (handlers.size()) {

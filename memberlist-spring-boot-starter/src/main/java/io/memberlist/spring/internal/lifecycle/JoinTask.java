@@ -46,7 +46,7 @@ public final class JoinTask implements JoinListener {
   /** Seeds that start at the same time as this instance may take this long to answer. */
   static final Duration USUAL_START = Duration.ofSeconds(30);
 
-  /** How long the other seeds have to answer once a member is known. */
+  /** How much longer to wait for the first join attempt once another member is known. */
   private static final long OTHER_SEEDS_NANOS = Duration.ofMillis(300).toNanos();
 
   private static final long POLL_MILLIS = 10;
@@ -142,7 +142,10 @@ public final class JoinTask implements JoinListener {
     }
   }
 
-  /** Cancels the join and waits for a running attempt to end, so that no join event follows. */
+  /**
+   * Cancels the join and waits up to a second for a running attempt to end, so that normally no
+   * join event follows.
+   */
   public synchronized void cancel() {
     cancelled = true;
     attemptEnded();
@@ -201,8 +204,9 @@ public final class JoinTask implements JoinListener {
   }
 
   /**
-   * Sends the cluster events that were queued for the first attempt, and only then releases waiting
-   * threads, so that a shutdown cannot leave before they are sent.
+   * Sends the cluster events that were held back until the first join attempt ended. Waiting
+   * threads are released only afterwards, so that a stopping node does not leave before sending the
+   * events.
    */
   private void attemptEnded() {
     board.attemptEnded();
@@ -214,7 +218,8 @@ public final class JoinTask implements JoinListener {
   }
 
   /**
-   * Reports a failed join only while the node is alone, since others may have joined it meanwhile.
+   * Reports a failed join as a problem, but only while the node is alone: other members may have
+   * connected to it since.
    */
   private List<Problem> problems() {
     var since = failingSince;

@@ -11,7 +11,7 @@ import org.springframework.util.ClassUtils;
 /**
  * Keeps an application without a web server running until its context is closed. All threads of a
  * node are daemons, so the JVM would otherwise exit when {@code main} returns. A batch job or task
- * is allowed to exit, unless {@code memberlist.keep-alive} is set.
+ * is allowed to exit, unless {@code memberlist.keep-alive} is explicitly true.
  */
 public final class KeepAlive implements AutoCloseable {
 
@@ -33,7 +33,8 @@ public final class KeepAlive implements AutoCloseable {
   }
 
   /**
-   * Starts the non-daemon thread, except in Spring tests, whose contexts close only at JVM exit.
+   * Starts the non-daemon thread, unless this is a job that may exit. It does nothing in a Spring
+   * test, whose context may stay open until JVM exit.
    */
   public synchronized void begin() {
     if (begun || isTest()) {

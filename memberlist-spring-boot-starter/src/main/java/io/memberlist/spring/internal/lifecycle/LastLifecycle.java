@@ -32,12 +32,15 @@ public final class LastLifecycle
   private static final Duration DELEGATE_TIMEOUT = Duration.ofSeconds(3);
 
   /**
-   * The total time to wait for handlers. Together with leaving and shutting down, it fits into
-   * Docker's 10 s stop timeout.
+   * The total time to wait for handlers. It is chosen so that leaving and shutting down normally
+   * still fit into Docker's 10 s stop timeout.
    */
   private static final Duration BUDGET = Duration.ofSeconds(6);
 
-  /** The part of the budget reserved for the last phase, so a stuck handler cannot use it all. */
+  /**
+   * The part of {@link #BUDGET} that is kept for the last lifecycle phase, even if a stuck handler
+   * uses up the rest.
+   */
   private static final Duration FOR_LAST_PHASE = Duration.ofSeconds(1);
 
   private final Memberlist node;

@@ -60,7 +60,7 @@ final class LoopbackSeeds {
       HandOff.to(afterUsualStart, warning);
       scheduled = true;
     } catch (NoThreadException e) {
-      // Rethrowing would end the join attempts. The next failed attempt schedules it again.
+      // Rethrowing would end the join attempts. The next failure retries the scheduling.
       log.debug("The warning of loopback seeds is not scheduled yet", e);
     }
   }

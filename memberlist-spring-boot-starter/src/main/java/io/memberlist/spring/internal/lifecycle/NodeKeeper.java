@@ -7,6 +7,9 @@ import io.memberlist.Memberlist;
  */
 public interface NodeKeeper {
 
-  /** Always returns false, since {@link LastDisposable} keeps the node up for background tasks. */
+  /**
+   * Returns false. It is obsolete, since {@link LastDisposable} keeps the node up for background
+   * tasks.
+   */
   boolean keepForBackgroundTasks(Memberlist node);
 }

@@ -67,7 +67,7 @@ public final class NodeRestarter {
     try {
       log.warn("Could not restart the node: {}", failure.toString());
     } catch (Error e) {
-      LockSupport.parkNanos(SECOND_NANOS); // there is not even enough memory to log
+      LockSupport.parkNanos(SECOND_NANOS); // Too little memory even to log: pause before retrying.
     }
   }
 

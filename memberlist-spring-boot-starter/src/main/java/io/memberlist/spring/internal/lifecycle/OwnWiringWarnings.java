@@ -64,7 +64,7 @@ public final class OwnWiringWarnings
       if (own.describeNodesAndConfigs().isEmpty() || TestMode.isOn(context.getEnvironment())) {
         return;
       }
-      // Skip mocks. One with a stubbed configuration is recognised by its null status.
+      // Skip mock nodes. isMock misses one whose config() is stubbed, but its status() is null.
       var nodes =
           existing(Memberlist.class)
               .filter(node -> !MockedNodes.isMock(node) && node.status() != null)
@@ -138,7 +138,7 @@ public final class OwnWiringWarnings
     if (configs.isEmpty() || configs.stream().anyMatch(config -> delegate.apply(config) != null)) {
       return List.of();
     }
-    // Exclude replacements for these starter beans, which need not be set in a Config.
+    // Skip the application's own publisher and coordinator beans, which need not be in a Config.
     return own.describe(kind, MemberlistEventPublisher.class, MemberlistCoordinator.class);
   }
 

@@ -5,8 +5,8 @@ package io.memberlist.spring.internal.lifecycle;
  * whose constants are copied because that module is optional.
  *
  * <p>These beans must not depend on one another, and {@code Memberlist} itself is not a lifecycle
- * bean, because Spring orders dependent beans by their dependencies instead of their phases. They
- * share state through plain beans.
+ * bean, because Spring orders dependent beans by their dependencies instead of their phases. The
+ * lifecycle beans share state through plain beans instead.
  */
 public final class Phases {
 
@@ -21,11 +21,12 @@ public final class Phases {
 
   /**
    * The node stops after the web server has stopped and STOMP sessions have ended. If the context
-   * is closing, this phase only drains and ends the node's events, and the node stops later.
+   * is closing, this phase instead waits for event delegates and message handlers and queues the
+   * final event. The node then stops later.
    */
   public static final int SHUTDOWN = WEB_SERVER - 512;
 
-  /** Events are delivered from before the node starts until after it has stopped. */
+  /** Event delivery starts before the node does, and stops after the {@link #SHUTDOWN} phase. */
   public static final int EVENTS = WEB_SERVER - 1024;
 
   /** The last phase to stop. A closing context then destroys its beans, and finally the node. */

@@ -32,7 +32,7 @@ public final class TestPauseListener implements ApplicationListener<ContextPause
     }
   }
 
-  /** Returns false: a pool could deliver the event after the context has resumed. */
+  /** Returns false, because a thread pool could deliver the event after the context has resumed. */
   @Override
   public boolean supportsAsyncExecution() {
     return false;

@@ -21,14 +21,17 @@ public final class UnfinishedJoin {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  /** The wait if the leave timeout is zero, which {@link Memberlist#leave} treats as 60 s. */
+  /**
+   * The longest wait for the join if the leave timeout is zero, which {@link Memberlist#leave}
+   * treats as 60 s.
+   */
   private static final Duration LONGEST = Duration.ofSeconds(60);
 
   private static final Duration LEAST_FOR_LEAVING = Duration.ofSeconds(1);
 
   /**
-   * The wait if no events have been published. It limits how long an unresponsive seed delays
-   * shutdown.
+   * The longest wait for the join if no cluster events have been published. It limits how long an
+   * unresponsive seed delays shutdown.
    */
   private static final Duration WITHOUT_EVENTS = Duration.ofSeconds(2);
 

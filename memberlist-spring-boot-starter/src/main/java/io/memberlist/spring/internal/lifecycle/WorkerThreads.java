@@ -4,7 +4,7 @@ import java.util.concurrent.ThreadFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 
-/** Creates threads for blocking work, which are virtual if the application enables that. */
+/** Creates threads for blocking work, using virtual threads if the application enables them. */
 public final class WorkerThreads {
 
   private WorkerThreads() {}

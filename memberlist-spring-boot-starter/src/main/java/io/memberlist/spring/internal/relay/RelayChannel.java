@@ -29,8 +29,8 @@ public final class RelayChannel implements AutoCloseable {
     void received(String sender, byte[] message) throws IOException;
 
     /**
-     * Returns whether the member should have this channel, so that messages it refuses count as
-     * lost.
+     * Returns whether the member is expected to have this channel open. Only then do messages that
+     * it refuses count as lost.
      */
     default boolean isExpected(Node member) {
       return false;
@@ -112,8 +112,9 @@ public final class RelayChannel implements AutoCloseable {
     }
 
     /**
-     * Returns false, so that no gap is reported for a failed member that was never heard on this
-     * channel. A relay could only count and log that gap, and the failure itself is already logged.
+     * Returns false, so that no possible message loss is reported when a member that was never
+     * heard on this channel fails. A relay could only count and log it, and the member's failure is
+     * already logged.
      */
     @Override
     public boolean maySend(Node member) {
@@ -121,8 +122,8 @@ public final class RelayChannel implements AutoCloseable {
     }
 
     /**
-     * Counts a gap. After this node has left, it mistakes other members' shutdowns for failures, so
-     * those are logged only at INFO.
+     * Counts a possible loss of messages. If the cause is a failed sender and this node has left,
+     * it is logged only at INFO, because a node that has left mistakes shutdowns for failures.
      */
     @Override
     public void missed(Gap gap) {

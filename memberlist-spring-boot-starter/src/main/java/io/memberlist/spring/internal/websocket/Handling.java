@@ -17,9 +17,10 @@ import org.springframework.messaging.support.ExecutorChannelInterceptor;
 import org.springframework.messaging.support.InterceptableChannel;
 
 /**
- * Intercepts a channel's messages on their way to the broker, and calls the channel's other
- * interceptors itself. That way the relay gets only the messages that all interceptors accept,
- * including those added later, and {@link ClientOrder} can choose which message is next.
+ * Intercepts a channel's messages on their way to the broker, and itself calls {@code beforeHandle}
+ * and {@code afterMessageHandled} on the channel's other interceptors. That way the relay gets only
+ * the messages that all interceptors accept, including those added later, and {@link ClientOrder}
+ * can choose which message is next.
  */
 final class Handling implements ExecutorChannelInterceptor {
 
@@ -65,8 +66,8 @@ final class Handling implements ExecutorChannelInterceptor {
   }
 
   /**
-   * Makes this the first interceptor. It replaces the whole list, because an interceptor that is
-   * added at an index would still run last in {@code beforeHandle}.
+   * Makes this the first interceptor. It replaces the whole list, because with {@code
+   * addInterceptor(0, ...)} Spring would still call its {@code beforeHandle} last.
    */
   private void install() {
     var interceptors = new ArrayList<>(((InterceptableChannel) channel).getInterceptors());

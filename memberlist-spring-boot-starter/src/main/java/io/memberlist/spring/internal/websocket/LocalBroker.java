@@ -58,7 +58,8 @@ final class LocalBroker {
    */
   void deliver(Message<?> message, Recipient recipient) {
     var session = recipient.session();
-    // Drop a message for an unknown session, which Spring would give to all of the user's sessions.
+    // Drop a message for one session unless that session is here and the destination names it or
+    // its user. Spring would otherwise give the message to all of the user's sessions.
     if (session != null && !(sessions.contains(session) && isAddressed(session, message))) {
       return;
     }
@@ -76,8 +77,8 @@ final class LocalBroker {
   }
 
   /**
-   * Returns who should get the message on other instances, or null for nobody. If that is a single
-   * session, the session is not local, and the local handler must not get the message.
+   * Returns who should get the message on other instances, or null for nobody. A single session is
+   * returned only if it is not on this instance; the caller must then skip the local handler.
    */
   @Nullable Recipient recipient(Message<?> message, MessageHandler handler) {
     var headers = message.getHeaders();
@@ -120,8 +121,9 @@ final class LocalBroker {
   }
 
   /**
-   * Returns whether the session is or was on this instance. The headers are checked too, because a
-   * client's message and a controller's reply can outlive the session.
+   * Returns whether the session is or was on this instance. If it has ended, the headers can still
+   * show that: a local client's message has session attributes, and a controller's reply has a
+   * conversion hint.
    */
   private boolean isOrWasHere(String session, MessageHeaders headers) {
     return sessions.contains(session)
@@ -141,8 +143,8 @@ final class LocalBroker {
   }
 
   /**
-   * Returns whether the hint shows a reply from {@code @SendToUser(broadcast = false)}. This works
-   * even after the session has ended.
+   * Returns whether the message is the reply of a {@code @SendToUser(broadcast = false)} method. It
+   * finds the method in the conversion hint header, so it works even after the session has ended.
    */
   private static boolean isReplyToOneSession(@Nullable Object hint) {
     if (!(hint instanceof MethodParameter reply)) {

@@ -28,8 +28,9 @@ import org.msgpack.core.MessagePacker;
 import org.msgpack.core.MessageUnpacker;
 
 /**
- * Encodes header values so that they decode to equal values of the same type. Each is written as a
- * type tag and its text or elements. A message can never cause a class to be loaded by name.
+ * Encodes header values so that they decode to equal values: scalars keep their class, and lists,
+ * sets and maps their interface. Each is written as a type tag and its text or elements. A message
+ * can never cause a class to be loaded by name.
  */
 final class PlainValues {
 

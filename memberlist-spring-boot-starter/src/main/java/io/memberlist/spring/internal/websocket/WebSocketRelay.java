@@ -71,7 +71,7 @@ public final class WebSocketRelay
 
   /**
    * Accepts and discards relayed messages on an instance without a broker, such as a worker that
-   * shares the web instances' settings. If it refused them, the sender would count them as lost.
+   * shares the web instances' settings. If it refused them, the sender could count them as lost.
    */
   private void discardMessages() {
     context
@@ -193,8 +193,8 @@ public final class WebSocketRelay
     }
 
     /**
-     * Returns whether the member announces a name and a web port. Without a port, it has no
-     * clients.
+     * Returns whether the member announces an application name and a web port. Without a port, it
+     * has no WebSocket clients that could miss a message.
      */
     @Override
     public boolean isExpected(Node member) {
