@@ -45,7 +45,7 @@ public final class AccessOptions {
     return Keys.ring(texts(), false);
   }
 
-  /** Returns whether any key is valid both as base64 and as raw text. */
+  /** Returns whether any key consists of 32 base64 characters, and so could also be raw text. */
   public boolean ambiguous() {
     return texts().stream().anyMatch(Keys.Text::ambiguous);
   }

@@ -12,7 +12,7 @@ public final class Blob {
   private static final int MOST_SHOWN = 4096;
   private static final int HEAD = 64;
 
-  /** Limits generated payloads to protect the heap. Valid messages are much smaller. */
+  /** The most bytes that a command's {@code size} field may generate, to protect the heap. */
   private static final int LARGEST_PATTERN = 64 << 20;
 
   private Blob() {}
@@ -87,7 +87,7 @@ public final class Blob {
   }
 
   /**
-   * Parses hex in any common notation: {@code 0082a4}, {@code 00 82 a4}, {@code 00:82:a4}, {@code
+   * Parses hex in notations such as {@code 0082a4}, {@code 00 82 a4}, {@code 00:82:a4}, {@code
    * 0x0082a4}, {@code {0x00, 0x82, 0xa4}}.
    */
   public static byte[] parseHex(String hex) {

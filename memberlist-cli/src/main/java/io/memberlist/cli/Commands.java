@@ -12,8 +12,8 @@ import picocli.AutoComplete.GenerateCompletion;
 
 /**
  * Creates subcommands on demand, because picocli's reflection over all their options takes longer
- * than starting a node. All are created only for completion, or if no known command is named, as
- * with {@code --help}. Add a new command to both {@link #NAMES} and {@link #create}.
+ * than starting a node. Normally only the named command is created; shell completion and the
+ * top-level help need them all. Add a new command to both {@link #NAMES} and {@link #create}.
  */
 final class Commands {
 

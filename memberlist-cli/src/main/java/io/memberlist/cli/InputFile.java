@@ -19,8 +19,7 @@ import java.util.zip.GZIPInputStream;
 public final class InputFile {
 
   /**
-   * The error message for failures of {@link #unpacked} and its stream, whose exceptions often have
-   * none.
+   * The error message for damaged gzip input. The JDK's exceptions for it often have no message.
    */
   public static final String DAMAGED_GZIP =
       "the gzip data is cut off or damaged; copy the file again";

@@ -22,8 +22,8 @@ public final class Keys {
   private static final Pattern EITHER = Pattern.compile("[\\w+/-]{32}");
 
   /**
-   * Matches mixed-case text, which suggests base64: only one random key in 10 million is not
-   * mixed-case.
+   * Matches text with both upper-case and lower-case letters. This suggests base64, because almost
+   * every random key has both in that encoding.
    */
   private static final Pattern BOTH_CASES = Pattern.compile(".*([a-z].*[A-Z]|[A-Z].*[a-z]).*");
 
@@ -33,8 +33,9 @@ public final class Keys {
    * The text of a key option, read only once because its file may be a pipe. {@code toString} hides
    * the key.
    *
-   * @param typed whether the key was given literally. An {@linkplain #ambiguous ambiguous} key from
-   *     a file or variable is read as base64 first, as applications read it.
+   * @param typed true if the key was given literally, false if it came from a file or variable. If
+   *     false, an {@linkplain #ambiguous ambiguous} key is tried as base64 first, because
+   *     applications read keys as base64.
    */
   record Text(String text, boolean typed) {
 
@@ -43,7 +44,7 @@ public final class Keys {
       return new Text(text, text.equals(option));
     }
 
-    /** Returns whether the text could be either base64 or a raw key. */
+    /** Returns whether the text is 32 base64 characters, and so could also be a raw key. */
     boolean ambiguous() {
       return EITHER.matcher(text).matches();
     }
@@ -64,8 +65,8 @@ public final class Keys {
   }
 
   /**
-   * Like {@link #parse(String)}, but accepts any length, because the result only identifies a key
-   * to remove.
+   * Like {@link #parse(String)}, but accepts hex or raw text of any length, because the result only
+   * identifies a key to remove.
    *
    * @throws IllegalArgumentException for invalid hex; the exception never contains the key
    */

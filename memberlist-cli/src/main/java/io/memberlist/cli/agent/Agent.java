@@ -17,7 +17,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The node that the {@code agent} command runs, with a transport that can inject faults. */
+/**
+ * The node that the {@code agent} command runs, optionally with a transport that injects faults.
+ */
 final class Agent {
 
   private static final Duration GOODBYE = Duration.ofSeconds(5);
@@ -103,7 +105,10 @@ final class Agent {
     }
   }
 
-  /** Turns a remedy such as "bindAddr (memberlist.bind-addr)" into the option, "--bind". */
+  /**
+   * Replaces "bindAddr (memberlist.bind-addr)" in an error message with "--bind", and likewise for
+   * the other address settings.
+   */
   private static String withOptionNames(String message) {
     return NodeOptions.named(message.replaceAll(" \\(memberlist\\.(bind|advertise)-\\w+\\)", ""));
   }

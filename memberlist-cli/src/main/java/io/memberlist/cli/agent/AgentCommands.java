@@ -13,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the JSON commands of an agent. Each line is one command and gets one reply. Only {@code
- * exit} ends the process.
+ * Executes the JSON commands of an agent. Each non-blank line is one command and gets one reply.
+ * Only {@code exit} ends the process.
  */
 final class AgentCommands {
 

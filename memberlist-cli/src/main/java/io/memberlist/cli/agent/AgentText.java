@@ -18,7 +18,7 @@ public final class AgentText {
 
   /** Returns the text with control characters escaped. */
   public static String plain(String text) {
-    // Escapes piece by piece, because UntrustedText would truncate a long decoded packet.
+    // Escapes piece by piece, because UntrustedText.escape truncates text to 300 characters.
     return PIECE
         .matcher(text)
         .replaceAll(piece -> Matcher.quoteReplacement(UntrustedText.escape(piece.group())));

@@ -44,7 +44,8 @@ final class Faults {
   }
 
   /**
-   * Drops traffic with an address ({@code host:port} or {@code host}), or all of it ({@code *}).
+   * Adds a rule that drops traffic to or from {@code address}, which is {@code host:port}, {@code
+   * host}, or {@code *} for all peers.
    */
   void drop(Side side, String address) {
     rules(side).add(address);

@@ -19,16 +19,16 @@ public final class ProcessMeter {
   private ProcessMeter() {}
 
   /**
-   * Returns the bytes of heap that survive a collection. The heap's current usage would also count
-   * the allocation buffers that threads have taken since, which are megabytes each.
+   * Returns the bytes of heap that survive a garbage collection. Current heap usage is less
+   * accurate, because it includes thread-local allocation buffers, which can be megabytes each.
    */
   public static long heapBytes() {
-    survivingBytes(); // Discard the first reading, which misses the classes that it loads.
+    survivingBytes(); // Warm-up: the first call loads classes whose memory only later calls count.
     long least = Long.MAX_VALUE;
     for (int i = 0; i < COLLECTIONS; i++) {
       least = Math.min(least, survivingBytes());
     }
-    // Nothing is reported as surviving if the JVM ignores requests to collect.
+    // If the JVM ignores System.gc(), the readings can be 0, so fall back to the current usage.
     return least > 0 ? least : ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
   }
 

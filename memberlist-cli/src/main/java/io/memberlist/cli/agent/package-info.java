@@ -5,8 +5,8 @@
  *
  * <p>With {@code --json} the agent takes commands on standard input and prints events, one object
  * per line. The test peer that wraps HashiCorp's library ({@code
- * verification/interop/src/test/go/peer}) has the same options, events and commands, so that one
- * test can drive either; change both together. When standard input ends, the node shuts down
+ * verification/interop/src/test/go/peer}) has nearly the same options, events and commands, so that
+ * one test can drive either; change both together. When standard input ends, the node shuts down
  * without leaving.
  *
  * <h2>Events</h2>
@@ -14,8 +14,9 @@
  * <p>{@code {"ev":NAME,"ts":instant,"ms":milliseconds since start, …}}
  *
  * <ul>
- *   <li>{@code ready}: {@code name addr port node pid lib java}. {@code failed}: {@code error},
- *       then the process exits with 1. {@code joined}: {@code n}, and {@code error} on failure
+ *   <li>{@code ready} has the fields {@code name addr port node pid lib java}. {@code failed} has
+ *       {@code error}, and the process then exits with 1. {@code joined} has {@code n} (addresses
+ *       reached), and {@code error} on failure
  *   <li>{@code join leave update alive conflict merge pingComplete msg localState mergeState}:
  *       delegate callbacks. {@code leave} has a {@code reason}: {@code left} or {@code failed}
  *   <li>{@code broadcastDone}: a broadcast was sent often enough, or replaced

@@ -36,7 +36,7 @@ final class ClusterRun {
   private final AtomicInteger joinErrors = new AtomicInteger();
   private final Json json = Json.object();
 
-  @SuppressWarnings("deprecation") // MockNetwork, for --network memory
+  @SuppressWarnings("deprecation") // --network memory uses the deprecated MockNetwork.
   ClusterRun(ClusterCommand.Settings settings, Consumer<String> progress) {
     this.settings = settings;
     this.progress = progress;

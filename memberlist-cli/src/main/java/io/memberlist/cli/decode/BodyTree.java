@@ -24,8 +24,8 @@ import org.msgpack.core.MessageUnpacker;
  * values that a node would reject are included.
  *
  * <p>A tree consists of {@code Map<String, Object>}, {@code List}, {@code String}, {@code Long},
- * {@code BigInteger}, {@code Double}, {@code Boolean} and null. Known text fields become strings;
- * other bytes become a map with the single key {@code hex}.
+ * {@code BigInteger}, {@code Double}, {@code Boolean} and null. Known text fields become strings if
+ * they are valid UTF-8; other bytes become a map with the single key {@code hex}.
  */
 final class BodyTree {
 
@@ -134,7 +134,10 @@ final class BodyTree {
     };
   }
 
-  /** Converts whole numbers to {@code Long}, and NaN and infinity, which JSON lacks, to strings. */
+  /**
+   * Converts whole numbers of up to 15 digits to {@code Long}. NaN and infinity become strings,
+   * because JSON lacks them.
+   */
   private static Object shown(double number) {
     if (Double.isNaN(number) || Double.isInfinite(number)) {
       return Double.toString(number);

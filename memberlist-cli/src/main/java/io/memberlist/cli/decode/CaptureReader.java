@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads a capture frame by frame, without waiting for the end of the input. */
 abstract class CaptureReader implements AutoCloseable {
 
-  /** A larger length indicates corruption, since real frames are far smaller. */
+  /**
+   * The largest block accepted, in bytes. Real frames are far smaller, so more means corruption.
+   */
   private static final int LARGEST_BLOCK = 64 << 20;
 
   private final InputStream in;

@@ -118,7 +118,7 @@ public final class DecodeCommand implements Callable<Integer> {
   /** A command-line input: decoded hex, or a file name if {@code bytes} is null. */
   private record Argument(String text, byte @Nullable [] bytes) {}
 
-  /** Parses all arguments up front, so that nothing is decoded if one is invalid. */
+  /** Parses all arguments up front, so that nothing is decoded if one is neither hex nor a file. */
   private List<Argument> parsed() {
     return inputs.stream().map(this::parsed).toList();
   }
@@ -158,7 +158,8 @@ public final class DecodeCommand implements Callable<Integer> {
   }
 
   /**
-   * Decodes a capture. If a live capture is interrupted, its unfinished streams are still printed.
+   * Decodes a capture. If it comes from standard input ({@code live}), its unfinished TCP streams
+   * are printed even after Ctrl-C.
    */
   private void capture(boolean live, CaptureReader reader, ResultPrinter printer)
       throws IOException {

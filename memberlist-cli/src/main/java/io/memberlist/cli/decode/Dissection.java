@@ -97,7 +97,7 @@ final class Dissection {
     return new Inspection(run.parts, run.problem);
   }
 
-  /** Records only the first problem, because a node would have stopped there. */
+  /** Records the problem, unless an earlier one has been recorded. */
   private void problem(Refusal refusal, long at, @Nullable String text) {
     if (problem == null) {
       problem = new Problem(refusal, at, String.valueOf(text));
@@ -401,7 +401,10 @@ final class Dissection {
     validate(message);
   }
 
-  /** Decodes a message whose body is a single msgpack record, or reports an unsupported type. */
+  /**
+   * Decodes a message whose body is a single msgpack record. Records a problem if its type is not
+   * supported here.
+   */
   private void record(Buf message, int type) {
     boolean supported =
         stream
@@ -453,8 +456,8 @@ final class Dissection {
   }
 
   /**
-   * Returns an error's text and length. The core's test vectors give only the length, because the
-   * wording may vary.
+   * Returns an error message's text and length. The length allows a comparison with the core's test
+   * vectors, which omit the text because its wording may vary.
    */
   private static Map<String, Object> errorText(byte[] text) {
     var shown = new LinkedHashMap<String, Object>();

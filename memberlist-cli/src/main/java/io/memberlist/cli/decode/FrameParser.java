@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extracts UDP datagrams and TCP segments from captured frames, and counts skipped frames that may
- * have held some.
+ * Extracts UDP datagrams and TCP segments from captured frames, and counts the frames that it skips
+ * as IP fragments, truncated or of an unsupported link type.
  */
 final class FrameParser {
 
@@ -41,8 +41,8 @@ final class FrameParser {
   private @Nullable CapturedFrame lastCut;
 
   /**
-   * Returns the frame's UDP datagram or TCP segment. Returns null for other protocols, IP fragments
-   * and truncated headers.
+   * Returns the frame's UDP datagram or TCP segment. Returns null for other protocols, unsupported
+   * link types, IP fragments and truncated headers.
    */
   @Nullable Segment segment(CapturedFrame frame) {
     try {
@@ -164,7 +164,10 @@ final class FrameParser {
     return new Segment(tcp, from, to, fromPort, toPort, range(b, data, end), missing(b, data, end));
   }
 
-  /** Copies the captured part of the range, which is empty if {@code to} precedes {@code from}. */
+  /**
+   * Copies the bytes between {@code from} and {@code to}, as far as they were captured. Returns an
+   * empty array if there are none.
+   */
   private static byte[] range(byte[] b, int from, int to) {
     int end = Math.min(to, b.length);
     return from < end ? Arrays.copyOfRange(b, from, end) : new byte[0];

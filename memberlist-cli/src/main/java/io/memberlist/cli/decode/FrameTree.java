@@ -10,7 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Decodes the channel frame that a ping or ack carries in its {@code Chan} field. */
+/**
+ * Decodes the {@code Chan} field of a ping or ack, which holds a frame of this library's protocol
+ * for message channels.
+ */
 final class FrameTree {
 
   private static final HexFormat HEX = HexFormat.of();

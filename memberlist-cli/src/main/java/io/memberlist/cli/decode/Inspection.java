@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of decoding one packet or stream. Its content is JSON-like maps and lists, in the
- * format of {@code decoded} in the core's test vectors.
+ * The result of decoding one packet or stream. It consists of JSON-like maps and lists, formatted
+ * like the {@code decoded} field of the core's test vectors.
  *
  * @param parts the layers and messages in reading order
  * @param problem the first reason why a node would reject the input, or null
@@ -21,7 +21,7 @@ record Inspection(List<Part> parts, @Nullable Problem problem) {
    * @param depth the nesting level; 0 is outermost
    * @param offset the start in the input, or in the decrypted or decompressed bytes that contain
    *     the part
-   * @param length the size in bytes, including the header
+   * @param length the size in bytes, including the header; for a label, only the header
    * @param layer false for a message
    * @param content the decoded fields
    */

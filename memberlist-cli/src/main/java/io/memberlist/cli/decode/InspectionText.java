@@ -19,7 +19,7 @@ final class InspectionText {
   /**
    * Returns the formatted tree.
    *
-   * @param cut a notice that the capture is truncated, or null
+   * @param cut a notice that only part of a frame was captured, or null
    */
   static String of(Inspection found, @Nullable String cut, boolean colour) {
     var text = new StringBuilder();

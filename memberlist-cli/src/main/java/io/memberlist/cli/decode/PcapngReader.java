@@ -22,7 +22,7 @@ final class PcapngReader extends CaptureReader {
   private static final int OPTION_RESOLUTION = 9;
   private static final BigInteger NANOS = BigInteger.valueOf(1_000_000_000);
 
-  /** The last second of the year 9999, since RFC 3339 years have four digits. */
+  /** Timestamps are capped at the end of the year 9999, because RFC 3339 years have four digits. */
   private static final BigInteger LAST_SECOND = BigInteger.valueOf(253_402_300_799L);
 
   /** A capture interface, with the resolution of its timestamps. */

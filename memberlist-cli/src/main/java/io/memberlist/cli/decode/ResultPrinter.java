@@ -38,12 +38,12 @@ final class ResultPrinter {
     this.keyring = access.keyring();
   }
 
-  /** Returns whether any input was invalid or truncated. */
+  /** Returns whether this printer has reported an error, such as invalid or truncated input. */
   boolean flawed() {
     return flawed;
   }
 
-  /** Reports input that could not be decoded at all. */
+  /** Prints an error about the input on standard error, and sets {@link #flawed}. */
   void complain(String sentence) {
     flawed = true;
     stdio.complain(sentence);

@@ -20,7 +20,10 @@ final class StreamFraming {
     return bytes.length >= LABEL_HEADER && Buf.of(bytes).u8(0) == MessageType.LABEL;
   }
 
-  /** Returns whether the bytes are exactly one ping or ack, or a wrapper that may hold one. */
+  /**
+   * Returns whether the bytes after any label header are exactly one message: a ping, an ack, or an
+   * encrypted or compressed message.
+   */
   static boolean isWhole(byte[] bytes) {
     int start = hasLabel(bytes) ? LABEL_HEADER + Buf.of(bytes).u8(1) : 0;
     if (start >= bytes.length) {

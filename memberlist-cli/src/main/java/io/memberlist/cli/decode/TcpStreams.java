@@ -19,7 +19,10 @@ final class TcpStreams {
   private final List<String> notices = new ArrayList<>();
   private long kept;
 
-  /** Adds a segment, and returns the directions that it completed or evicted. */
+  /**
+   * Adds a segment, and returns the directions that it completed or evicted, if they have anything
+   * to print.
+   */
   List<TcpDirection> add(CapturedFrame frame, Segment segment, Tcp tcp) {
     var done = new ArrayList<TcpDirection>();
     var key = segment.from() + ">" + segment.to();
@@ -63,8 +66,8 @@ final class TcpStreams {
   }
 
   /**
-   * Returns whether the sender is the TCP client. Without a SYN, the side that sent first counts as
-   * the client.
+   * Returns whether the sender is the TCP client. Without a SYN, the side that appears first in the
+   * capture counts as the client.
    */
   private boolean dialled(Segment segment, Tcp tcp) {
     return tcp.syn() ? !tcp.ack() : !open.containsKey(segment.to() + ">" + segment.from());
@@ -94,7 +97,9 @@ final class TcpStreams {
     }
   }
 
-  /** Closes and returns the directions still open at the end of the capture. */
+  /**
+   * Closes all directions at the end of the capture, and returns those with anything left to print.
+   */
   List<TcpDirection> rest() {
     var done = new ArrayList<TcpDirection>();
     List.copyOf(open.keySet()).forEach(key -> take(key, done));

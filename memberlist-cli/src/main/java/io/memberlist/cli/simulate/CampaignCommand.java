@@ -17,7 +17,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Simulates a cluster under random faults once for each seed, and prints the seeds that fail. */
+/**
+ * Simulates a cluster under random faults once for each random seed, and prints the seeds that
+ * fail.
+ */
 @Command(
     name = "campaign",
     description = "Runs clusters under random faults, one per seed; exits 1 if one fails.",

@@ -56,8 +56,8 @@ final class Endpoint {
   }
 
   /**
-   * Allows credentials only for the original host, and not over HTTP if the original URL was HTTPS.
-   * A redirect can point anywhere.
+   * Returns whether credentials may be sent to {@code at}. A redirect can point anywhere, so the
+   * host must be the original one, and HTTPS must not have been downgraded to HTTP.
    */
   private static boolean maySendCredentials(URI first, URI at) {
     return first.getHost().equalsIgnoreCase(at.getHost())

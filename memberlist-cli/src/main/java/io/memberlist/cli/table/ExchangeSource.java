@@ -181,7 +181,7 @@ final class ExchangeSource implements Source {
     }
   }
 
-  /** Tries each address that the seed resolves to, because some may be down. */
+  /** Tries the seed's resolved addresses until one answers, because some may be down. */
   private List<Node> read(String seed, CodecSettings with) throws IOException {
     var attempts = new ArrayList<Callable<List<Node>>>();
     for (var target : resolver.resolve(seed)) {

@@ -9,8 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Formats the report on all instances as text. A missing field is shown as a dash. A malformed list
- * or object causes an {@link IllegalArgumentException}, because skipping it could hide a problem.
+ * Formats the report on all instances as text. Most missing values are shown as a dash. A malformed
+ * list or object causes an {@link IllegalArgumentException}, because skipping it could hide a
+ * problem.
  */
 final class InstancesText {
 
@@ -22,7 +23,8 @@ final class InstancesText {
 
   static String of(Map<?, ?> view) {
     require(view, "instances");
-    // Older versions omit an empty "problems" list if Jackson is set to non_empty.
+    // Older library versions omit an empty "problems" list if Jackson is set to non_empty.
+    // In that case, require the "local" field to confirm that the response is a report.
     if (!view.containsKey("problems")) {
       require(view, "local");
     }

@@ -115,7 +115,7 @@ public final class WatchCommand implements Callable<Integer> {
   }
 
   /**
-   * Polls once and returns whether there is anything new. A failure on the first poll is thrown;
+   * Polls once and returns whether any event was emitted. A failure on the first poll is thrown;
    * later ones may be temporary, so they become events.
    */
   private static boolean read(Source source, TableChanges table, Events events, boolean first)
@@ -134,7 +134,7 @@ public final class WatchCommand implements Callable<Integer> {
 
   /**
    * Prints the table with recent events below it. A terminal is redrawn on each poll; other output
-   * is written only after a change.
+   * is written only after a change or a failed poll.
    */
   private void show(Source source) throws IOException, InterruptedException {
     boolean terminal = stdio.terminal();
