@@ -10,7 +10,7 @@ import java.time.Duration;
 /** Cluster setup and time conversions that the experiments share. */
 public final class Clusters {
 
-  /** How long a new cluster runs before measurements begin. */
+  /** How long a new cluster usually runs before measurements begin. */
   public static final Duration CALM = Duration.ofSeconds(5);
 
   /** The default probe interval. */
@@ -20,7 +20,7 @@ public final class Clusters {
 
   private Clusters() {}
 
-  /** Returns a builder for a cluster with LAN defaults and the parameters of the grid point. */
+  /** Returns a builder for a LAN cluster with the parameters of the grid point. */
   public static SimClusterBuilder of(Point point, Variant variant, long seed) {
     return SimCluster.of(seed)
         .nodes(point.n())

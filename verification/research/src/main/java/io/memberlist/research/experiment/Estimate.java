@@ -19,8 +19,8 @@ public record Estimate(double value, Interval interval) {
   }
 
   /**
-   * Returns the mean ± three standard errors. Use it for a value that lies at its pass limit, where
-   * the 95 % interval would fail by chance for one seed in 25.
+   * Returns the mean ± three standard errors. Use it when the true mean is near the pass limit,
+   * where the narrower 95 % interval would too often fail the check by chance.
    */
   public static Estimate cautiousMean(SampleStatistics of) {
     double margin = 3 * of.standardError();

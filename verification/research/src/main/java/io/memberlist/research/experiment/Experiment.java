@@ -37,8 +37,8 @@ public interface Experiment {
   }
 
   /**
-   * Returns the expected value and its source for the report, or an empty string if there is none.
-   * The value is usually a mean, or "mean / median / p99".
+   * Returns the expected value for the report, or an empty string if there is none. It is usually a
+   * mean or "mean / median / p99", followed by its source.
    */
   default String expected(Point point, Variant variant, Measure measure) {
     return "";

@@ -28,7 +28,6 @@ public record ExperimentResult(
     return new ExperimentResult(experiment, results, List.copyOf(all), seed, seconds);
   }
 
-  /** Returns the verdicts that failed. */
   public List<Verdict> failures() {
     return verdicts.stream().filter(verdict -> verdict.outcome() == Verdict.Outcome.FAIL).toList();
   }

@@ -14,8 +14,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Runs every parameter combination of an experiment in parallel, once per seed. The result does not
- * depend on the number of threads.
+ * Runs every parameter combination of an experiment in parallel, once per seed. The measurements do
+ * not depend on the number of threads.
  *
  * @param profile selects the quick or the full grid
  * @param reduction narrows that grid further

@@ -29,7 +29,6 @@ public record Point(
     return new Point(n, Lifeguard.ALL, 4, 6, 0, "", "", "", repetitions);
   }
 
-  /** Returns a copy with the given Lifeguard features. */
   public Point with(Lifeguard other) {
     return new Point(n, other, alpha, beta, loss, param1, param2, param3, repetitions);
   }

@@ -4,6 +4,6 @@ package io.memberlist.research.experiment;
 public enum Profile {
   /** Runs a few cases as part of the build. Pass criteria allow for the confidence interval. */
   QUICK,
-  /** Runs all cases, before a release. Pass criteria apply to the measured value itself. */
+  /** Runs many cases, before a release. Pass criteria apply to the measured value itself. */
   FULL
 }

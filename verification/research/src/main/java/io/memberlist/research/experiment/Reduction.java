@@ -9,8 +9,8 @@ import java.util.List;
  * @param minNodes the smallest cluster size to keep
  * @param maxNodes the largest cluster size to keep
  * @param maxRepetitions the most runs per combination
- * @param only keeps the combinations with a parameter that contains this text, such as {@code loss
- *     0.3}; empty keeps all
+ * @param only keeps the combinations whose packet loss or experiment-specific parameters contain
+ *     this text, such as {@code loss 0.3}; empty keeps all
  * @param thin keeps every n-th scenario; 1 keeps all. Combinations that differ only in Lifeguard
  *     features or alpha are one scenario.
  */

@@ -26,7 +26,6 @@ public final class Sample {
     return this;
   }
 
-  /** Records a count. */
   public Sample put(Measure measure, long number) {
     return put(measure, (double) number);
   }

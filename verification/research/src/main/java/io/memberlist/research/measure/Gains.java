@@ -33,10 +33,10 @@ public record Gains(boolean improved) {
   }
 
   /**
-   * Returns how long a new cluster takes to converge when all nodes join through the first one. If
-   * it never converges, returns {@code within} plus {@link #LIMIT}.
+   * Returns how long a new cluster takes to converge when all nodes join through the first one. On
+   * timeout, returns {@code within} plus {@link #LIMIT}.
    *
-   * @param within the period over which the joins are randomly spread; it counts towards the result
+   * @param within the period over which the joins are randomly spread; the result includes it
    */
   public Duration bootstrap(
       long seed, int nodes, Supplier<Config.Builder> preset, Duration within) {

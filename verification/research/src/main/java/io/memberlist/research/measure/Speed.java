@@ -18,7 +18,8 @@ public record Speed(int nodes, long packets, long bytes, long cpuNanos, Duration
   private static final Duration CALM = Duration.ofSeconds(10);
 
   /**
-   * Measures an idle cluster, which sends only pings and acks, after a warm-up of the same length.
+   * Measures an idle cluster, which sends only pings and acks, after warming up for {@code time}
+   * plus 10 s.
    *
    * @param compress whether compression is tried for each packet
    */
@@ -27,10 +28,10 @@ public record Speed(int nodes, long packets, long bytes, long cpuNanos, Duration
   }
 
   /**
-   * Measures a cluster in which every node announces new metadata every five seconds: more than
-   * gossip can carry, so that packets are full of rumours.
+   * Measures a cluster in which every node announces new metadata every five seconds. In a large
+   * cluster, this fills the gossip packets.
    *
-   * @param compress whether packets are compressed
+   * @param compress whether compression is tried for each packet
    */
   public static Speed busy(int nodes, Duration time, boolean compress) {
     var cluster = cluster(nodes, compress, true);

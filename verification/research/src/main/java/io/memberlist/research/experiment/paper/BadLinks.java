@@ -56,8 +56,8 @@ final class BadLinks implements Experiment {
   private static final Duration HALF_CYCLE = Duration.ofSeconds(20);
 
   /**
-   * A link that loses 80 % of packets. Its stream loss is chosen so that 97 % of connections fail,
-   * including those that fail after three lost packets in a row.
+   * A link that loses 80 % of packets and 97 % of connections. The stream loss is below 0.97
+   * because three lost packets in a row also fail a connection.
    */
   private static final LinkConditions LOSSY =
       LinkConditions.DEFAULT.withLoss(0.8).withStreamLoss(1 - 0.03 / (1 - 0.8 * 0.8 * 0.8));
@@ -269,7 +269,7 @@ final class BadLinks implements Experiment {
             verdicts.exactly(
                 "smallest view after 175 s" + where, results.of(point, PRESENT).min(), 17);
         case ONE_WAY -> {
-          // A node that receives nothing misses refutations, so its own suspicions expire.
+          // A node that receives nothing misses refutations, so it declares healthy members dead.
           // The check therefore counts only false deaths at healthy nodes (FP−).
           verdicts.exactly("FP−" + where, results.of(point, FP_OUTSIDE).sum(), 0);
           verdicts.info(

@@ -17,8 +17,8 @@ import java.util.List;
 
 /**
  * Part of experiment E9: checks that an unrefuted suspicion expires at the time that {@code
- * docs/dev/protocol.md} §11.3 specifies. Only the accuser keeps running, so the experiment controls
- * the number of confirmations.
+ * docs/dev/protocol.md} §11.3 specifies. Only the suspecting node keeps running, so it receives
+ * only injected confirmations.
  */
 final class ExpiryTimes {
 
@@ -55,7 +55,8 @@ final class ExpiryTimes {
           new Row(5, 15, 8, 0, 0, 400, 30_000),
           new Row(5, 15, 8, 1, 2000, 400, 16_000),
           new Row(5, 15, 8, 2, 3000, 400, 7810),
-          new Row(5, 15, 8, 3, 4000, 400, 4000), // The shortened timeout has already passed.
+          // Three confirmations cut the timeout to 2 s, so the suspicion expires when they arrive.
+          new Row(5, 15, 8, 3, 4000, 400, 4000),
           new Row(4, 6, 10, 0, 0, 1000, 24_000),
           new Row(4, 6, 10, 1, 0, 1000, 11_381),
           new Row(4, 6, 10, 2, 0, 1000, 4000),

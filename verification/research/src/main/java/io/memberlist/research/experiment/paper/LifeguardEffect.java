@@ -103,8 +103,8 @@ final class LifeguardEffect implements Experiment {
   }
 
   /**
-   * Returns whether false deaths at this point come in rare bursts (0 to 37 per run) despite
-   * suspicion confirmations, so that it needs many runs.
+   * Returns whether the point needs many runs because its false deaths come in rare bursts (0 to 37
+   * per run).
    */
   private static boolean hasRareBursts(Point point) {
     return point.alpha() == 5
@@ -114,8 +114,8 @@ final class LifeguardEffect implements Experiment {
   }
 
   /**
-   * Adds the points with periodic blocking. One run each is enough, because the pass criteria apply
-   * to sums over the grid.
+   * Adds the points with periodic blocking. One run each is usually enough, because most pass
+   * criteria apply to sums over the grid.
    */
   private static void interval(
       List<Integer> members, List<Integer> blocks, List<Integer> pauses, List<Point> grid) {
@@ -129,7 +129,7 @@ final class LifeguardEffect implements Experiment {
     }
   }
 
-  /** Returns every sixth scenario again with TCP pings enabled, for the report. */
+  /** Returns every sixth scenario again with TCP pings enabled. */
   private static List<Point> withStreams(List<Point> grid) {
     var situations = grid.stream().filter(point -> point.lifeguard() == Lifeguard.NONE).toList();
     var again = new ArrayList<Point>();
@@ -188,8 +188,8 @@ final class LifeguardEffect implements Experiment {
   }
 
   /**
-   * Records how often blocked members are still not listed as alive, now and up to 180 s later. A
-   * node that misses a refutation must wait for its next state exchange, which runs every 90 s.
+   * Records how often nodes still do not list a previously blocked member as alive, now and up to
+   * 180 s later. The wait lets state exchanges, which run every 90 s, deliver missed refutations.
    */
   private static void recovered(SimCluster cluster, List<SimNode> blocked, Sample sample) {
     long late = Accusations.notAlive(cluster, blocked::contains);

@@ -46,7 +46,7 @@ final class LifeguardVerdicts {
         .toList();
   }
 
-  /** Evaluates the runs with periodic blocking and no TCP pings. Other runs are only reported. */
+  /** Evaluates the runs with periodic blocking and no TCP pings. */
   void judge() {
     if (results.points(LifeguardVerdicts::interval).isEmpty()) {
       return;
@@ -106,8 +106,8 @@ final class LifeguardVerdicts {
   }
 
   /**
-   * Reports the results with these Lifeguard features as percentages of plain SWIM's, unless they
-   * cover fewer scenarios.
+   * Reports the results with these Lifeguard features as percentages of plain SWIM's, unless SWIM
+   * ran in more scenarios.
    */
   private void share(String name, Lifeguard lifeguard) {
     if (situations(lifeguard, 5) < situations(Lifeguard.NONE, 5)) {
@@ -149,15 +149,15 @@ final class LifeguardVerdicts {
    * their limit: 1.1 times those with suspicion confirmations alone.
    *
    * <p>In the quick profile, these deaths come from the scenario that blocks 16 members for 16 s at
-   * a time, and vary from 0 to 37 per run. Seeds 1 to 100 show no significant difference: 883 with
-   * confirmations alone and 936 with all features, a ratio of 1.06 (95 % interval 0.86 to 1.32).
-   * Yet a single run exceeds the limit for 52 of those seeds.
+   * a time, and vary from 0 to 37 per run. Seeds 1 to 100 total 883 with confirmations alone and
+   * 936 with all features, a ratio of 1.06 (95 % interval 0.86 to 1.32). That meets the limit, yet
+   * 52 of the 100 individual runs exceed it.
    *
    * <p>The quick profile therefore runs that scenario 32 times per configuration, which takes one
    * CPU minute, and fails if the mean excess is above three standard errors. Resampling the 100
-   * runs shows that this check fails by chance for about one seed in 500. It detects a doubling of
-   * false deaths about half the time, and a tripling 96 % of the time. Only the full profile
-   * strictly enforces the factor of 1.1.
+   * runs shows that about one such check in 500 fails by chance. It detects a doubling of false
+   * deaths about half the time, and a tripling 96 % of the time. Only the full profile strictly
+   * enforces the factor of 1.1.
    */
   private SampleStatistics excessOverSuspicion() {
     var excess = DoubleStream.builder();

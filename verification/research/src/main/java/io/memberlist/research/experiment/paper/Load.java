@@ -49,7 +49,7 @@ final class Load implements Experiment {
   private static final String RUMOUR = "one rumour";
   private static final int PACKET_LIMIT = 1400;
 
-  /** The largest cluster in which copies of every rumour are counted, to limit memory use. */
+  /** The largest cluster whose churn runs count each rumour's copies, which takes much memory. */
   private static final int COUNTED = 1000;
 
   private static final int CRASHES = 10;
@@ -144,8 +144,8 @@ final class Load implements Experiment {
   }
 
   /**
-   * Crashes ten members and measures the traffic in windows that all begin 10 s earlier. {@code
-   * windows} gives their lengths in seconds, longest last.
+   * Crashes ten members and measures the traffic in windows that all begin 10 s before the crash.
+   * {@code windows} gives their lengths in seconds, longest last.
    */
   private static void crash(SimCluster cluster, SimRandom random, Sample sample, int... windows) {
     int longest = windows[windows.length - 1];

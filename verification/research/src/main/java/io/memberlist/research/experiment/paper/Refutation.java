@@ -47,8 +47,8 @@ final class Refutation implements Experiment {
   private static final String ONE_LINK = "accused has one link";
 
   /**
-   * The highest packet loss at which the strict pass criteria apply. Above it, they allow for
-   * rumours that never reach some members.
+   * The highest packet loss at which the strict pass criteria apply. Above it, weaker ones allow
+   * for rumours that never reach some members.
    */
   private static final double LOSS_WITHOUT_MISSES = 0.1;
 
@@ -74,7 +74,7 @@ final class Refutation implements Experiment {
   public List<Point> grid(Profile profile, Variant variant) {
     boolean quick = profile == Profile.QUICK;
     var grid = new ArrayList<Point>();
-    if (variant == Variant.COMPAT) { // Expected times assume no improvements.
+    if (variant == Variant.COMPAT) { // The expiry times assume no protocol improvements.
       grid.addAll(ExpiryTimes.grid());
     }
     for (int n : quick ? List.of(100, 1000) : List.of(3, 10, 100, 1000)) {
@@ -157,8 +157,8 @@ final class Refutation implements Experiment {
   }
 
   /**
-   * Returns how often the accused raised its incarnation, discounting extra refutations caused by
-   * real probes that failed under packet loss.
+   * Returns how often the accused raised its incarnation, not counting extra refutations that can
+   * be explained by real probes failing.
    */
   private static int unasked(int raised, int failedProbes) {
     return raised - Math.max(0, Math.min(raised - 1, failedProbes));
@@ -172,7 +172,7 @@ final class Refutation implements Experiment {
   }
 
   /**
-   * Repeats the accusation, which is normally stale by now, and records whether it changes the
+   * Repeats the accusation, which has normally been refuted, and records whether it changes the
    * accuser's state. Then times an ordinary rumour for comparison.
    */
   private static void repeat(

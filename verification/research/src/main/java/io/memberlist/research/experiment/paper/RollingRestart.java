@@ -49,9 +49,9 @@ final class RollingRestart implements Experiment {
   private static final String KILL = "kill";
 
   /**
-   * The required fraction of observing nodes that see one leave and one join. It is below 1 because
-   * gossip with 8 copies per node misses a node with probability e^-8, and a node that misses the
-   * leave sees neither event.
+   * The required fraction of observing nodes that see a restart as one leave and one join. It is
+   * below 1 because a node that misses the leave message sees neither event. If each node gossips 8
+   * copies, that happens with probability e^-8.
    */
   private static final double MOST_BYSTANDERS = 0.998;
 

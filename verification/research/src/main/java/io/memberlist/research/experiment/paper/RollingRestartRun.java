@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Restarts every member once, in random order, and records what the other nodes see.
  *
- * <p>The next restart is scheduled once all nodes that are not restarting list the member as alive,
- * or after it has run for a minute. A restart is finished once all running nodes list it as alive.
+ * <p>The next restart is scheduled once all nodes that are not restarting list the restarted member
+ * as alive, or a minute after its start. A restart counts as finished only when all running nodes,
+ * even restarting ones, list the member as alive.
  */
 final class RollingRestartRun implements NodeObserver {
 
@@ -37,8 +38,8 @@ final class RollingRestartRun implements NodeObserver {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /**
-   * How long to wait for convergence after the last graceful restart. A probe round, an unconfirmed
-   * suspicion and a state exchange together take less.
+   * How long to wait for convergence after the last graceful restart. This allows for a probe
+   * round, an unconfirmed suspicion's timeout and a state exchange.
    */
   private static final Duration AFTERWARDS = Duration.ofMinutes(10);
 
@@ -153,8 +154,8 @@ final class RollingRestartRun implements NodeObserver {
   }
 
   /**
-   * Counts the members that the observer lacks although they are not restarting. Suspected members
-   * are excluded, because a joining node does not learn of them.
+   * Counts the members missing from the observer's list, except restarting and suspected ones. A
+   * joining node does not learn of suspected members.
    */
   private int lostBy(SimNode observer) {
     return (int)
@@ -353,8 +354,8 @@ final class RollingRestartRun implements NodeObserver {
   }
 
   /**
-   * Returns the seconds from a member's stop until the other nodes had removed it. Omits members
-   * that started again before that.
+   * Returns the seconds from a member's leave or kill until the other nodes had removed it. Omits
+   * members that started again before that.
    */
   SampleStatistics gone() {
     return of(gone);
@@ -417,7 +418,7 @@ final class RollingRestartRun implements NodeObserver {
 
   /**
    * Returns the seconds from the last start until every node listed all members as alive. Returns
-   * NaN if the run ended first: it waits 10 minutes after graceful restarts, and 10 s after kills.
+   * NaN if the run ended first: it waits 10 minutes after graceful restarts, and 10 s after others.
    */
   double complete() {
     return complete;

@@ -1,10 +1,10 @@
 /**
- * The experiments E1 to E9, which repeat measurements from the SWIM, Lifeguard and Rapid papers
- * with this library.
+ * The experiments E1 to E9, several of which repeat measurements from the SWIM, Lifeguard and Rapid
+ * papers with this library.
  *
- * <p>Start at {@link io.memberlist.research.experiment.paper.Papers}. Unless an experiment says
- * otherwise, all members know each other from the start, measurements begin after five seconds, and
- * nodes use the LAN preset without compression. The common measures are:
+ * <p>Start at {@link io.memberlist.research.experiment.paper.Papers}. In most experiments, all
+ * members know each other from the start, measurements begin after five seconds, and nodes use the
+ * LAN preset without compression. The common measures are:
  *
  * <ul>
  *   <li>{@code t_probe}, {@code t_suspect}: the time from a failure until the first failed probe
@@ -18,7 +18,7 @@
  *   <li>{@code msgs}, {@code bytes}: the packets and bytes that a member sends per second, without
  *       headers (E4 reports totals instead)
  *   <li>{@code stream_bytes}: the TCP payload that a member sends and receives per second
- *   <li>flaps: how often an impaired member rejoined after being declared dead
+ *   <li>flaps: the rejoin events per impaired member and observing node
  * </ul>
  */
 @NullMarked

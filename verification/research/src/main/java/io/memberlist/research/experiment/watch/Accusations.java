@@ -149,8 +149,8 @@ public final class Accusations implements NodeObserver {
   }
 
   /**
-   * Counts the pairs of running nodes in which one matches {@code seen} and the other does not list
-   * it as alive.
+   * Counts the running nodes that do not list a member as alive, summed over all running members
+   * that match {@code seen}.
    */
   public static long notAlive(SimCluster cluster, Predicate<SimNode> seen) {
     var running = cluster.running();

@@ -29,7 +29,10 @@ public final class Copies implements NetworkObserver {
 
   private record Told(int member, String about) {}
 
-  /** A period, started by an alive message, in which a node may repeat a dead message once. */
+  /**
+   * A period in which a node may answer stale alive messages about a member by repeating its dead
+   * message once.
+   */
   private record Occasion(int number, long since) {}
 
   private final SimCluster cluster;
@@ -89,8 +92,8 @@ public final class Copies implements NetworkObserver {
   }
 
   /**
-   * Starts a new occasion unless the last one began less than a probe interval ago. A node repeats
-   * a dead message at most once per interval.
+   * Returns {@code last} if it began less than a probe interval ago, otherwise a new period,
+   * because a node repeats a member's dead message at most once per interval.
    */
   private Occasion occasion(@Nullable Occasion last, long now) {
     if (last == null) {

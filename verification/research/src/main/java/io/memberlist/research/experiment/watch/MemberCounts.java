@@ -54,7 +54,7 @@ public final class MemberCounts {
     }
   }
 
-  /** Returns the smallest member count that any node reported. */
+  /** Returns the smallest member count that any observed node reported. */
   public int least() {
     return least;
   }
@@ -64,13 +64,13 @@ public final class MemberCounts {
     return sizes.size();
   }
 
-  /** Returns the fraction of the time in which all nodes reported the same count. */
+  /** Returns the fraction of the time in which the observed nodes reported the same count. */
   public double agreement() {
     return agreed.stream().filter(size -> size >= 0).count() / (double) seconds;
   }
 
   /**
-   * Returns whether all nodes reported the same, unchanging count during the final {@code
+   * Returns whether the observed nodes reported the same, unchanging count during the final {@code
    * lastSeconds}.
    */
   public boolean stable(int lastSeconds) {

@@ -95,8 +95,8 @@ public final class Rumour implements NetworkObserver {
   }
 
   /**
-   * Returns the seconds until the given percentage of nodes had the rumour, or NaN if it reached
-   * fewer. Nodes that have stopped count as reached.
+   * Returns the seconds until the given percentage of running nodes had the rumour, or NaN if it
+   * reached fewer. Nodes that stop meanwhile count as reached.
    */
   public double time(double percent) {
     int wanted = (int) Math.ceil(percent / 100 * holders);

@@ -107,12 +107,15 @@ public final class TrafficWatch implements NetworkObserver {
     return Math.sqrt(squares / sentPackets.length) / mean;
   }
 
-  /** Returns each running node's sent packet bytes, with headers, in each of the first seconds. */
+  /**
+   * Returns the packet bytes sent, with headers: one value per running node and second, for the
+   * first {@code seconds} seconds.
+   */
   public double[] sentSamples(int seconds) {
     return samples(sentPerSecond, seconds);
   }
 
-  /** Returns the same samples as {@link #sentSamples}, for received packets. */
+  /** Like {@link #sentSamples}, but for received packets. */
   public double[] receivedSamples(int seconds) {
     return samples(receivedPerSecond, seconds);
   }

@@ -41,7 +41,9 @@ public final class Withdrawal implements StepObserver {
     return withdrawal;
   }
 
-  /** Returns whether every node lists the accused member as alive with a higher incarnation. */
+  /**
+   * Returns whether every node has listed the accused member as alive with a higher incarnation.
+   */
   public boolean complete() {
     return waiting.isEmpty();
   }
