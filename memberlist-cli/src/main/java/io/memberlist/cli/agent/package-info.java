@@ -50,7 +50,7 @@
  *   <li>{@code set}: {@code GossipVerifyIncoming} or {@code GossipVerifyOutgoing}
  *   <li>{@code drop restore}: {@code side} is {@code udpOut}, {@code udpIn}, {@code tcpOut} or
  *       {@code tcpIn}, and {@code addr} may be {@code *}. {@code delay}: delays outgoing packets by
- *       {@code timeout}
+ *       {@code timeout}. These three need {@code --faults}
  * </ul>
  */
 @NullMarked

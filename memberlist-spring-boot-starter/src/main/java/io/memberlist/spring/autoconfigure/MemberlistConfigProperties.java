@@ -81,7 +81,10 @@ public abstract class MemberlistConfigProperties {
    */
   private int bindPort = 7946;
 
-  /** IP address at which other members reach this node. Default: derived from the interfaces. */
+  /**
+   * IP address at which other members reach this node. Default: bind-addr, or one of this machine's
+   * addresses if the node listens on all.
+   */
   private @Nullable String advertiseAddr;
 
   /**
@@ -191,8 +194,8 @@ public abstract class MemberlistConfigProperties {
   private String dnsConfigPath = "/etc/resolv.conf";
 
   /**
-   * How many messages from UDP packets may wait in each of the node's receive queues before more
-   * are dropped.
+   * How many membership updates or user messages from UDP packets may wait in each of their queues
+   * before more are dropped.
    */
   private int handoffQueueDepth = 1024;
 

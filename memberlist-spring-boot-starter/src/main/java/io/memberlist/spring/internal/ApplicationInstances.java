@@ -67,7 +67,7 @@ public final class ApplicationInstances {
 
   /**
    * Returns whether a member seems to be a Spring application: it has the application name tag, or
-   * the same tag keys and protocol versions as the local node.
+   * the same kind of metadata, tag keys and protocol versions as the local node.
    */
   public static boolean looksLikeOne(Node member, Memberlist node) {
     return isNamed(member)

@@ -6,7 +6,10 @@ import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.InfrastructureProxy;
 
-/** Finds a bean's class, unwrapping Spring's and the starter's proxies. It creates no bean. */
+/**
+ * Finds a bean's class, unwrapping Spring's and the starter's proxies. It creates no bean, except a
+ * {@code FactoryBean} that Spring must ask for its type.
+ */
 public final class BeanClasses {
 
   private BeanClasses() {}

@@ -22,10 +22,11 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>An instance runs up to {@code memberlist.requests.handlers} handlers at a time. Further
  * requests wait, and are not handled if their time runs out meanwhile. So that slow requests cannot
  * block all others, each type of request that has no running handler may start one beyond the
- * limit. The exception is a limit of 1, under which only one handler ever runs.
+ * limit, unless the limit is 1.
  *
- * <p>A handler that sends a request itself and blocks for the answer does not count towards that
- * limit meanwhile, but it still occupies a thread. Return the future instead of waiting for it.
+ * <p>While a request that a handler has sent is unanswered, that handler does not count towards the
+ * limit, even a limit of 1. If it blocks for the answer, it still occupies a thread, so return the
+ * future instead.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

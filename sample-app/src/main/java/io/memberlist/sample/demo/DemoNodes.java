@@ -159,7 +159,7 @@ final class DemoNodes implements SmartLifecycle {
     return name;
   }
 
-  /** Builds a demo node's services with the plain Java API, since it has no auto-configuration. */
+  /** Builds a demo node's services by hand, because demo nodes have no auto-configuration. */
   private NodeServices services(Memberlist node, ClusterEvents nodeEvents) {
     var ownership = Ownership.builder(node, application).build();
     ShardController.orders(ownership);

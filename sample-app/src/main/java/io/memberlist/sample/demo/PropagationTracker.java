@@ -194,8 +194,8 @@ final class PropagationTracker {
   }
 
   /**
-   * Returns whether this is a suspicion of a member already reported as failed. The two reports can
-   * arrive in either order.
+   * Returns whether the rumour suspects a member that is already reported as failed at that
+   * incarnation. The two reports can arrive in either order.
    */
   private boolean overtaken(Rumour rumour) {
     var key = rumour.key;

@@ -40,9 +40,9 @@ final class CallableSteps {
   }
 
   /**
-   * If the source is not a callable, lets the next step of a {@code then} chain run inside the
-   * source's {@code onComplete}, as it does without the hooks. If that step were left to the loop
-   * in {@link #subscribe}, a {@code doFinally} on the source would run before it.
+   * Stops deferring the steps of a {@code then} chain if the source is not a callable. The next
+   * step then runs inside the source's {@code onComplete}, and so before the source's {@code
+   * doFinally}, as it does without the hooks.
    */
   static void beforeSubscribing(Publisher<?> source) {
     if (!Entries.isCallable(source) && COMPLETING.get() != null) {

@@ -73,7 +73,10 @@ final class JobTimes {
     }
   }
 
-  /** Records that the election has deferred a call of a periodic job. */
+  /**
+   * Records that the scheduler has called a periodic job, and that the call waits until the job is
+   * due and assigned to this instance.
+   */
   synchronized void kept(Instant now, Period period) {
     kept = kept != null ? kept : new Kept(now, period);
   }

@@ -96,7 +96,7 @@ final class LifeguardEffect implements Experiment {
     return grid;
   }
 
-  /** Returns whether the quick profile can skip the point because no pass criterion needs it. */
+  /** Returns whether the quick profile skips this parameter combination. */
   private static boolean onlyReported(Point point) {
     boolean alone = List.of(Lifeguard.PROBE, Lifeguard.BUDDY).contains(point.lifeguard());
     return point.alpha() == 2 || alone && !LifeguardVerdicts.harmless(point);

@@ -333,7 +333,10 @@ final class RollingRestartRun implements NodeObserver {
       }
     }
 
-    /** Records the leave and join counts of the nodes that ran throughout this restart. */
+    /**
+     * Records how many leaves and joins of the restarted member each node saw, if that node ran
+     * throughout.
+     */
     private void settle() {
       settled++;
       lives.forEach(

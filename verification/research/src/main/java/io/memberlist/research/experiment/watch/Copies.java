@@ -59,8 +59,8 @@ public final class Copies implements NetworkObserver {
   }
 
   /**
-   * Returns the number of distinct rumours, counted separately for each sender and each of its
-   * starts.
+   * Returns the number of distinct gossip messages. Each counts once per sender, and again if the
+   * sender resends it after a restart.
    */
   public int rumours() {
     return sent.size();
