@@ -89,8 +89,8 @@ public abstract class MemberlistConfigProperties {
 
   /**
    * Networks, such as 10.0.1.0/24, or interfaces, such as eth1, from which to choose the advertised
-   * address. The first matching entry is used. Default: the local address from which the seeds are
-   * reached.
+   * address. The first matching entry is used. Default: bind-addr if it is specific, else the local
+   * address from which the seeds are reached.
    */
   private List<String> advertiseNetwork = new ArrayList<>();
 
@@ -119,12 +119,15 @@ public abstract class MemberlistConfigProperties {
   private @Nullable Integer retransmitMult;
 
   /**
-   * Minimum time that a suspected member has to refute the suspicion, as a multiple of the probe
-   * interval. The time grows with the size of the cluster. Default: 4 (lan), 6 (wan), 3 (local).
+   * Minimum time before a suspicion times out, as a multiple of the probe interval. The time grows
+   * with the size of the cluster. Default: 4 (lan), 6 (wan), 3 (local).
    */
   private @Nullable Integer suspicionMult;
 
-  /** Factor by which a suspicion lasts longer while no other member confirms it. */
+  /**
+   * Factor by which a suspicion lasts longer while no other member confirms it. It has no effect
+   * with fewer members than suspicion-mult.
+   */
   private int suspicionMaxTimeoutMult = 6;
 
   /**
@@ -161,8 +164,8 @@ public abstract class MemberlistConfigProperties {
   private @Nullable Integer gossipNodes;
 
   /**
-   * How long a dead member stays on record and still receives gossip, so that it can refute its
-   * death. Default: 30s (lan), 60s (wan), 15s (local).
+   * How long a dead member still receives gossip, so that it can refute its death. Its record is
+   * removed later. Default: 30s (lan), 60s (wan), 15s (local).
    */
   private @Nullable Duration gossipToTheDeadTime;
 
@@ -172,7 +175,10 @@ public abstract class MemberlistConfigProperties {
   /** Whether to encrypt outgoing traffic. Applies only if a key is set. */
   private boolean gossipVerifyOutgoing = true;
 
-  /** Whether to compress packets and streams if that makes them shorter. */
+  /**
+   * Whether to compress packets and streams if that makes them shorter. Cluster events, evictions
+   * and requests are sent uncompressed.
+   */
   private boolean enableCompression = true;
 
   /**

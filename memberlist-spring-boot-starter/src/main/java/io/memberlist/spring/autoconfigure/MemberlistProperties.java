@@ -194,8 +194,8 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     private List<String> keys = new ArrayList<>();
 
     /**
-     * File that holds the keys as a JSON array of base64 strings, primary key first. It is
-     * rewritten when the actuator endpoint or a key rotation changes the keys. Default: none.
+     * File that holds the keys as a JSON array of base64 strings, primary key first. If writable,
+     * it is rewritten when the actuator endpoint or a key rotation changes the keys. Default: none.
      */
     private @Nullable Resource keyringFile;
 
@@ -441,8 +441,8 @@ public class MemberlistProperties extends MemberlistConfigProperties {
 
     /**
      * How long a member may stay silent before it is declared dead, without waiting for its
-     * suspicion to time out. Two other members must confirm the silence. It never extends a
-     * suspicion. Off unless set.
+     * suspicion to time out. All members asked to ping it, at least two, must confirm the silence.
+     * It never extends a suspicion. Off unless set.
      */
     private @Nullable Duration maxPause;
 
@@ -577,7 +577,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   /** Application events. */
   public static class Events {
 
-    /** Whether application events are published. */
+    /** Whether the node's membership, lifecycle and message events are published. */
     private boolean enabled = true;
 
     /** Whether user messages are published as MessageReceivedEvent if there is no Delegate bean. */

@@ -55,7 +55,7 @@ public class MemberlistOwnershipProperties {
 
   /**
    * Throws if a property is invalid. This class does not implement {@code CheckedProperties}
-   * because it is not a bean: it is bound only if the application uses ownership.
+   * because it is not a bean: it is bound only when needed.
    */
   void check() {
     var violations =
