@@ -199,7 +199,7 @@ public final class MemberlistAutoConfiguration implements SmartInitializingSingl
 
   /**
    * Defines the node and its lifecycle, unless the application defines its own node, which the
-   * starter then only observes.
+   * starter then neither starts nor stops.
    */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnMissingBean(Memberlist.class)

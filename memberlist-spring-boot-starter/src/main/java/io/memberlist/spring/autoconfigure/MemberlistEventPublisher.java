@@ -194,8 +194,9 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
   }
 
   /**
-   * Waits until listeners have processed all events so far. Intended for tests. Returns true at
-   * once if a listener calls it on the delivery thread.
+   * Waits until listeners have processed all queued events, but not for changes that the node has
+   * yet to report. Intended for tests. Returns true at once if a listener calls it on the delivery
+   * thread.
    *
    * @return false if the wait timed out or the calling thread was interrupted
    */

@@ -6,9 +6,9 @@ import io.memberlist.spring.internal.lifecycle.JoinProblem;
 import java.util.List;
 
 /**
- * Thrown with {@code memberlist.join.fail-fast} if at least one seed responds, but the node knows
- * fewer other members than {@code memberlist.join.min-seeds} requires. Either too few seeds
- * responded, or the node rejects their members.
+ * Thrown with {@code memberlist.join.fail-fast} if another node responds, but this one knows fewer
+ * other members than {@code memberlist.join.min-seeds} requires. Either too few seeds responded, or
+ * this node rejects their members.
  */
 public final class NotEnoughSeedsException extends MemberlistException {
   private static final long serialVersionUID = 1L;

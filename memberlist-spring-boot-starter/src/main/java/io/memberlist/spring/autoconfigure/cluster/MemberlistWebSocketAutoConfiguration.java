@@ -32,8 +32,8 @@ public final class MemberlistWebSocketAutoConfiguration {
 
   /**
    * Creates the relay, or returns null if it is disabled. The property is checked again here so
-   * that an AOT-built application can disable the relay at run time. With the relay, an application
-   * needs an encryption key or a trusted network to start.
+   * that an AOT-built application can disable the relay at run time. Without an encryption key or a
+   * trusted network, the relay can prevent startup.
    */
   @Bean
   @Lazy(false)
