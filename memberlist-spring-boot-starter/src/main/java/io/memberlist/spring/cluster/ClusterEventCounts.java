@@ -24,7 +24,7 @@ public final class ClusterEventCounts {
     RECEIVED,
     /** The event had already been received. */
     DUPLICATE,
-    /** The event has a type that this application does not declare. */
+    /** The event has a type that no listener here accepts. */
     UNKNOWN,
     /** The event could not be deserialized. */
     INVALID,

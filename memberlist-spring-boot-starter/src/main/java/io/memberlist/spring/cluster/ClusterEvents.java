@@ -383,7 +383,7 @@ public final class ClusterEvents
 
   /**
    * Handles a user message if it is a cluster event from an older version without channels. The
-   * starter calls this itself, unless the application's own {@code Config} has a delegate.
+   * starter calls this itself, unless the application defines its own {@code Config}.
    *
    * @return false if the message is not a cluster event
    */

@@ -5,8 +5,9 @@ import io.memberlist.channel.Gap;
 import org.springframework.context.ApplicationEvent;
 
 /**
- * Published when this instance may have missed cluster events of another member. It is delivered in
- * order with that member's events, so a listener can reload whatever those events keep up to date.
+ * Published when this instance may have missed cluster events of another member, or its own. It is
+ * delivered in order with the sender's events, so a listener can reload whatever those events keep
+ * up to date.
  *
  * <p>If this application can receive cluster events, {@link Gap.Cause#SENDER_FAILED} is reported
  * even for a failed member from which no event has arrived, because its first one may have been

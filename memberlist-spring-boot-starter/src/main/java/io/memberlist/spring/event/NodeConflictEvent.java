@@ -4,10 +4,11 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.memberlist.Node;
 
 /**
- * Published when a node at another address claims the name of a known node. The claim is rejected.
- * {@link #getNode()} is the node that this instance knows under the name, and {@link #getOther()}
- * is the one at the other address. If this instance joins under a name that is taken, they are the
- * local node and the name's owner, respectively.
+ * Published when a node at another address claims the name of a member, or of a failed node before
+ * {@code memberlist.dead-node-reclaim-time} has passed. The claim is rejected. {@link #getNode()}
+ * is the node that this instance knows under the name, and {@link #getOther()} is the one at the
+ * other address. If this instance joins under a name that is taken, they are the local node and the
+ * name's owner, respectively.
  */
 public class NodeConflictEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
