@@ -10,7 +10,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.serviceregistry.Registration;
 
-/** The local application's service instance, as currently announced. */
+/** The local application's service instance, as described by its current tags. */
 public final class MemberlistRegistration implements Registration, AopInfrastructureBean {
 
   @JsonIgnore private final Memberlist memberlist; // JSON would expose the encryption key

@@ -135,9 +135,9 @@ public final class MemberlistServiceInstance implements ServiceInstance {
 
   /**
    * Returns the member's tags, except the starter's own {@code boot.*} tags. The map also has
-   * {@code management.port} and {@code management.scheme} if the actuator's port or scheme differs
-   * from the web server's, and {@code management.context-path} if its path is not {@code
-   * /actuator}.
+   * {@code management.port} if the actuator's port differs from {@link #getPort}, {@code
+   * management.scheme} if it has its own server whose scheme differs from {@link #getScheme}, and
+   * {@code management.context-path} if its path is not {@code /actuator}.
    */
   @Override
   public Map<String, String> getMetadata() {

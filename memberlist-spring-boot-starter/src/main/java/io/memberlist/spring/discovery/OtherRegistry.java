@@ -16,8 +16,8 @@ import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Keeps this instance's status the same in the cluster and in another registry, such as Eureka,
- * that the application also registers with.
+ * Keeps this instance's out-of-service status the same in the cluster and in another registry, such
+ * as Eureka, that the application also registers with.
  *
  * @hidden
  */

@@ -9,18 +9,18 @@ public final class ServiceTags {
   /** Port to call, by default the web server's; absent if there is none. */
   public static final String PORT = "boot.port";
 
-  /** {@code 1} if the web server uses HTTPS; otherwise absent. */
+  /** {@code 1} if the instance is called over HTTPS; otherwise absent. */
   public static final String SECURE = "boot.secure";
 
-  /** Port of the management server, if it differs from the web server's. */
+  /** Port of the actuator, if it differs from {@link #PORT}. */
   public static final String MANAGEMENT_PORT = "boot.mgmt";
 
   /** Path of the actuator; absent for {@code /actuator}. */
   public static final String MANAGEMENT_PATH = "boot.mgmt.path";
 
   /**
-   * Scheme of the management server, {@code http} or {@code https}, if it differs from the web
-   * server's.
+   * Scheme of a separate management server, {@code http} or {@code https}, if it differs from the
+   * scheme of {@link #PORT}.
    */
   public static final String MANAGEMENT_SCHEME = "boot.mgmt.scheme";
 
@@ -30,7 +30,7 @@ public final class ServiceTags {
   /** Host to call instead of the node's address. */
   public static final String HOST = "boot.host";
 
-  /** {@code 0} while the application refuses traffic or is out of service, else absent. */
+  /** {@code 0} while the application is out of service or (by default) not ready, else absent. */
   public static final String UP = "boot.up";
 
   /** Start time of the node in epoch milliseconds, as a decimal string. */

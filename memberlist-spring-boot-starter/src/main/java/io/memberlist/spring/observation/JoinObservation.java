@@ -21,7 +21,10 @@ public final class JoinObservation {
       this.attempt = attempt;
     }
 
-    /** Returns the attempt number since the node started, counting from 1. */
+    /**
+     * Returns the attempt number since the node started, counting from 1. Only the starter's own
+     * attempts advance it.
+     */
     public int getAttempt() {
       return attempt;
     }

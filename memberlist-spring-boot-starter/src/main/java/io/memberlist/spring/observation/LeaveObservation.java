@@ -4,10 +4,7 @@ import io.micrometer.common.KeyValues;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationConvention;
 
-/**
- * The {@code memberlist.leave} observation, which lasts until a leave has been gossiped or times
- * out.
- */
+/** The {@code memberlist.leave} observation, which covers one call of {@code Memberlist.leave}. */
 public final class LeaveObservation {
 
   /** The default convention, used unless there is a convention bean or a global convention. */

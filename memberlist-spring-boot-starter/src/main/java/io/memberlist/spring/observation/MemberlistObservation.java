@@ -12,7 +12,7 @@ public enum MemberlistObservation implements ObservationDocumentation {
   /** An attempt to join. */
   JOIN(JoinObservation.Convention.class, HighCardinality.ATTEMPT),
 
-  /** A graceful leave, until it has been gossiped or times out. */
+  /** A graceful leave, including its wait for other members. */
   LEAVE(LeaveObservation.Convention.class),
 
   /** A message sent reliably. */
@@ -63,7 +63,7 @@ public enum MemberlistObservation implements ObservationDocumentation {
 
   /** High-cardinality keys, added to traces only. */
   public enum HighCardinality implements KeyName {
-    /** The number of the join attempt, counted since the node started. */
+    /** The attempt number since the node started. Only the starter's own attempts advance it. */
     ATTEMPT {
       @Override
       public String asString() {

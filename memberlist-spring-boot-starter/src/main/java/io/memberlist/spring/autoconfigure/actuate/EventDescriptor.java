@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param address the address of that node
  * @param reason {@code LEFT} or {@code FAILED} for a departure, or the fatal error that stopped the
  *     local node
- * @param accusers the nodes that could not reach a suspected or recovered node
+ * @param accusers the first node known to have suspected it, for a suspicion or recovery
  * @param attempt number of an attempt to join
- * @param contacted addresses that answered an attempt to join
+ * @param contacted other nodes' addresses that answered an attempt to join
  * @param rejoin whether it was a rejoin rather than the initial join
  * @param failures the failure reason for each seed
  */

@@ -88,7 +88,8 @@ public record MemberDescriptor(
   /**
    * Details of a suspected failure.
    *
-   * @param accusers the nodes that could not reach the member
+   * @param accusers the first node known to suspect the member, and those whose confirmation
+   *     shortened the timeout
    * @param deadline when it is currently due to be declared dead
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -49,7 +49,7 @@ final class NodeOperations {
    * Creates the operations, which start and stop the node through the lifecycle beans, or directly
    * if there are none.
    *
-   * @param tags null if the starter did not configure the node
+   * @param tags null unless there is a unique {@link NodeTags} bean
    */
   NodeOperations(
       Memberlist memberlist,

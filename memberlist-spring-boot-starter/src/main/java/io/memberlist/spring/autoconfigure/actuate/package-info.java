@@ -19,7 +19,7 @@
  * values are omitted. Each body is an {@code OperationResponseBody}, which Spring Boot writes over
  * HTTP with the actuator's own mapper. Instants and durations are formatted here, because JMX uses
  * the application's mapper. Request bodies are flat objects, because Boot reads them as maps of
- * strings. Every blocking operation has a timeout.
+ * strings. Every wait for other members has a timeout.
  */
 @NullMarked
 package io.memberlist.spring.autoconfigure.actuate;
