@@ -90,7 +90,7 @@ final class AddressStates {
   /**
    * Returns the entries to try when no other remains: those that merely stopped answering gossip.
    * If there are none, returns the one that departed longest ago, if that was over 5 s ago, because
-   * a process without the starter may now use its address.
+   * a process that is not a member may now use its address.
    */
   List<ServiceInstance> doubtful(List<ServiceInstance> entries) {
     var silent = entries.stream().filter(entry -> isSilent(Addresses.of(entry))).toList();

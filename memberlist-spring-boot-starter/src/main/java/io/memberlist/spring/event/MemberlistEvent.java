@@ -34,7 +34,7 @@ public abstract class MemberlistEvent extends ApplicationEvent {
     return super.getSource();
   }
 
-  /** Returns the node that this event concerns or that observed it. */
+  /** Returns the local node, which is the source of this event. */
   @JsonIgnore
   public Memberlist getMemberlist() {
     return (Memberlist) getSource();

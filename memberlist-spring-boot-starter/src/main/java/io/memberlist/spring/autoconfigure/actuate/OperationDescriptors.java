@@ -74,7 +74,7 @@ public final class OperationDescriptors {
   /**
    * The result of a join.
    *
-   * @param contacted the number of other nodes' addresses that responded
+   * @param contacted the number of other nodes' addresses that accepted the join
    * @param failures the failure reason for each seed, if the join failed
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -49,7 +49,10 @@ final class Load implements Experiment {
   private static final String RUMOUR = "one rumour";
   private static final int PACKET_LIMIT = 1400;
 
-  /** The largest cluster whose churn runs count each rumour's copies, which takes much memory. */
+  /**
+   * The largest cluster size at which churn scenarios count the copies of each gossip message.
+   * Counting takes much memory.
+   */
   private static final int COUNTED = 1000;
 
   private static final int CRASHES = 10;

@@ -89,7 +89,10 @@ final class RollingRestartRun implements NodeObserver {
     left = new ArrayDeque<>(RandomSelection.of(cluster.nodes(), cluster.size(), random));
   }
 
-  /** Runs the simulation until all members have been restarted. */
+  /**
+   * Restarts all members. After graceful restarts, also waits a limited time for all nodes to list
+   * each other.
+   */
   void run() {
     cluster.observe(this);
     int all = left.size();
