@@ -155,9 +155,10 @@ final class RecentlyGone {
   }
 
   /**
-   * Returns whether a dead member was first suspected for at least half a probe interval. The
-   * protocol's messages do not say whether a member crashed or fell silent, but the timing does:
-   * evidence of a crash makes a member dead at once, while a suspicion lasts at least one interval.
+   * Returns whether the member is dead and had been suspected for at least half a probe interval
+   * before that. The protocol's messages do not say whether a member crashed or fell silent, but
+   * the timing does: evidence of a crash makes a member dead at once, while a suspicion lasts at
+   * least one interval.
    */
   private boolean wasSuspectedForLong(Node node) {
     var suspect = suspects.get(node.name());

@@ -63,7 +63,10 @@ public enum MemberlistObservation implements ObservationDocumentation {
 
   /** High-cardinality keys, added to traces only. */
   public enum HighCardinality implements KeyName {
-    /** The attempt number since the node started. Only the starter's own attempts advance it. */
+    /**
+     * The number of the join attempt since the node started. Only the starter's own attempts
+     * advance it.
+     */
     ATTEMPT {
       @Override
       public String asString() {
