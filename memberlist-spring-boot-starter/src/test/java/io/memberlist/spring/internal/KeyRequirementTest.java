@@ -24,7 +24,8 @@ class KeyRequirementTest {
     assertThatThrownBy(this::check)
         .hasMessageStartingWith("The memberlist configuration is not valid: memberlist.secret-key")
         .hasMessageContainingAll("could call methods", "no key", "memberlist.trusted-network=true")
-        .hasMessageContaining("one rolling restart splits a running cluster");
+        .hasMessageContaining("one rolling restart splits a running cluster")
+        .hasMessageContaining("three restarts of the version that is running");
     config.keyring(Keyring.empty());
     assertThatThrownBy(this::check).hasMessageContaining("no key");
   }

@@ -125,6 +125,7 @@ public final class KeyRequirement {
             hasKey
                 ? ""
                 : ". Adding a key in one rolling restart splits a running cluster, so stop all"
-                    + " instances, or switch encryption on in three restarts");
+                    + " instances, or first switch encryption on in three restarts of the version"
+                    + " that is running");
   }
 }
