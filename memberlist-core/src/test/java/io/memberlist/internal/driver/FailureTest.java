@@ -131,6 +131,8 @@ class FailureTest {
     listener.get().onFailure(WHY);
 
     assertThat(leave).failsWithin(60, TimeUnit.SECONDS);
+    // The thread that shuts the failed node down can end after the caller has been told.
+    Nodes.eventually(() -> Nodes.threads("a").isEmpty());
   }
 
   @Test
