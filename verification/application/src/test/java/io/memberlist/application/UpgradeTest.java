@@ -10,7 +10,7 @@ class UpgradeTest {
 
   @Test
   void aRolloutWithSurgeFromTheLastReleaseLosesNothing() throws Exception {
-    assertNothingIsLost("76ac16c7");
+    assertNothingIsLost("59c9d868");
   }
 
   /** That release needs a list of caches, and does not keep Hibernate's cache fresh. */
