@@ -49,8 +49,10 @@ public final class Json {
     }
   }
 
+  /** Returns the parser's complaint without the word that it quotes, which may be a key. */
   private static String firstLine(IOException e) {
-    return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+    var line = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+    return line.replaceFirst("Unrecognized token .*", "a text lacks its double quotes");
   }
 
   private static Map<String, @Nullable Object> object(JsonParser parser) throws IOException {

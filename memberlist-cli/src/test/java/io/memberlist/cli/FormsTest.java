@@ -110,6 +110,20 @@ class FormsTest {
     assertThatThrownBy(() -> Secrets.read("file:src")).hasMessageContaining("src is a directory");
   }
 
+  @Test
+  void aTokenInCapitalsIsNotTakenForTheNameOfAVariable() {
+    assertThatThrownBy(() -> Secrets.read("env:C0FFEE0123456789ABCDEF", name -> null))
+        .hasMessageNotContaining("C0FFEE");
+    assertThatThrownBy(() -> Secrets.read("env:ORDERS_ACTUATOR_TOKEN", name -> null))
+        .hasMessage("the variable ORDERS_ACTUATOR_TOKEN is not set");
+  }
+
+  @Test
+  void aKeyWithoutQuotesInJsonIsNotShown() {
+    assertThatThrownBy(() -> Json.parse("{\"cmd\":\"keys\",\"key\":Zq7madeUp==}"))
+        .hasMessage("not a JSON object: a text lacks its double quotes");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"b64:secret!!", "hex:secret", "secret", ""})
   void whatIsNoKeyIsNotShown(String text) {
