@@ -54,6 +54,8 @@ class RecordCodecTest {
 
   record Count(int value) {}
 
+  record Card(long value) {}
+
   record Fraction(double value) {}
 
   record Label(String value) {}
@@ -136,6 +138,13 @@ class RecordCodecTest {
     assertThat(codec.read(five, Label.class).value()).isEqualTo("5");
     assertThatThrownBy(() -> codec.read(codec.write(new Fraction(5.75)), Count.class))
         .isInstanceOf(RuntimeException.class);
+  }
+
+  @Test
+  void aNumberThatDoesNotFitIsRefusedWithoutItsValue() {
+    assertThatThrownBy(() -> codec.read(codec.write(new Card(4111111111111111L)), Count.class))
+        .hasMessage("a value is not a valid Integer")
+        .hasNoCause();
   }
 
   @Test
