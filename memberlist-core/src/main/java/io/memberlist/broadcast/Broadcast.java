@@ -13,8 +13,9 @@ public interface Broadcast {
   byte[] message();
 
   /**
-   * Called exactly once, when the broadcast has been sent often enough or was replaced; must not
-   * call the queue.
+   * Called exactly once, when the broadcast has been sent often enough, replaced or dropped. It may
+   * call the queue, for example to add a broadcast on another subject. It must not block, because
+   * it runs under the queue's lock.
    */
   void finished();
 }

@@ -117,7 +117,7 @@ public final class VirtualCluster implements Cluster {
   }
 
   /**
-   * Sets an action to run between events while the test advances time, though not inside a node's
+   * Adds an action to run between events while the test advances time, though not inside a node's
    * blocking methods. Useful for waiting on the application's own threads.
    */
   public void between(Runnable action) {
