@@ -45,12 +45,12 @@ public final class Json {
       }
       return object;
     } catch (IOException e) {
-      throw new IllegalArgumentException("not a JSON object: " + firstLine(e), e);
+      throw new IllegalArgumentException("not a JSON object: " + reasonWithoutToken(e), e);
     }
   }
 
   /** Returns the parser's complaint without the word that it quotes, which may be a key. */
-  private static String firstLine(IOException e) {
+  private static String reasonWithoutToken(IOException e) {
     var line = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
     return line.replaceFirst("Unrecognized token .*", "a text lacks its double quotes");
   }
