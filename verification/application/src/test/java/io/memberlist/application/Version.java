@@ -19,13 +19,13 @@ record Version(String classPath) {
   }
 
   /** Builds the release from the history of the repository, unless that has been done. */
-  static Version released(String commit) throws IOException {
+  static Version released() throws IOException {
     var build =
-        new ProcessBuilder("bash", REPOSITORY.resolve(".ci/build-release").toString(), commit)
+        new ProcessBuilder("bash", REPOSITORY.resolve(".ci/build-release").toString())
             .redirectError(Redirect.INHERIT)
             .start();
     var jars = build.inputReader().lines().toList();
-    assertThat(build.onExit().join().exitValue()).as("the build of %s", commit).isZero();
+    assertThat(build.onExit().join().exitValue()).as("the build of the release").isZero();
     var starter =
         Stream.of(new File(jars.get(0)).listFiles())
             .map(File::toString)

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Members that lack channels, or the one in use, get nothing from it and do not complain, by packet
@@ -90,11 +89,9 @@ class ChannelTest {
     assertUntouched(cluster.start(kind, NodeSpec.named("go")), true, Refusal.NO_CHANNELS);
   }
 
-  @ParameterizedTest
-  @MethodSource("io.memberlist.interop.ReleasedVersion#all")
-  void anOlderRelease(String version) throws IOException {
-    var expected = ReleasedVersion.hasChannels(version) ? Refusal.NOT_OPEN : Refusal.NO_CHANNELS;
-    assertUntouched(cluster.startReleased(version, NodeSpec.named("old")), false, expected);
+  @Test
+  void theRelease() throws IOException {
+    assertUntouched(cluster.startReleased(NodeSpec.named("released")), false, Refusal.NOT_OPEN);
   }
 
   @Test

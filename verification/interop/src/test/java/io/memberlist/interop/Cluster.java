@@ -48,9 +48,9 @@ final class Cluster implements BeforeEachCallback, AfterEachCallback {
     return startProcess(kind, Programs.commandLine(kind), spec);
   }
 
-  /** Starts our node as it was in a released version. */
-  AgentNode startReleased(String version, NodeSpec spec) {
-    return startProcess(Kind.RELEASED, ReleasedVersion.commandLine(version), spec);
+  /** Starts our node as it was in the release. */
+  AgentNode startReleased(NodeSpec spec) {
+    return startProcess(Kind.RELEASED, ReleasedVersion.commandLine(), spec);
   }
 
   private AgentNode startProcess(Kind kind, List<String> program, NodeSpec spec) {

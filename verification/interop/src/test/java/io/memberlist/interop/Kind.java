@@ -8,7 +8,7 @@ enum Kind {
   JAVA,
   /** Our node as a process of its own: {@code agent} of our command line. */
   AGENT,
-  /** The same of a {@link ReleasedVersion}. */
+  /** The same of the {@link ReleasedVersion}. */
   RELEASED,
   /** The old msgpack encoder (§22.1). */
   GO_0_5_0,

@@ -1,8 +1,5 @@
 package io.memberlist.interop;
 
-import static io.memberlist.interop.TwoVersions.awaitLines;
-import static io.memberlist.interop.TwoVersions.get;
-import static io.memberlist.interop.TwoVersions.lines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
@@ -11,6 +8,10 @@ import io.memberlist.NoSeedReachableException;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,10 +31,11 @@ class SilentMembersTest {
 
   @Test
   void theDefaultBacklogHoldsABurstAndBoundsAFlood(@TempDir Path folder) throws IOException {
-    try (var versions = new TwoVersions(folder, "EventApplication");
-        var members = startMembers(versions.seed())) {
-      var publisher =
-          versions.start("publisher", "--memberlist.cluster-events.publish-locally=false");
+    var seed = Applications.seed();
+    var address = seed.localNode().addressText();
+    try (seed;
+        var members = startMembers(address);
+        var publisher = EventPublisher.start(folder, address)) {
       awaitLines(publisher, "ready ", 1);
       awaitLines(publisher, "joined silent-", MEMBERS);
 
@@ -49,13 +51,28 @@ class SilentMembersTest {
 
   private static void publishWhileFrozen(
       ExternalProcess members, ExternalProcess publisher, String text, int count) {
+    var port = lines(publisher, "ready ").get(0).substring("ready ".length());
+    var uri = URI.create("http://127.0.0.1:" + port + "/publish?text=" + text + "&count=" + count);
+    var request = HttpRequest.newBuilder(uri).timeout(Applications.LIMIT).build();
     ExternalProcess.signal(members.pid(), "STOP");
     try {
-      var response = get(publisher, "publish?text=" + text + "&count=" + count).join();
+      var response =
+          HttpClient.newHttpClient().sendAsync(request, BodyHandlers.discarding()).join();
       assertThat(response.statusCode()).isEqualTo(200);
     } finally {
       ExternalProcess.signal(members.pid(), "CONT");
     }
+  }
+
+  private static List<String> lines(ExternalProcess process, String start) {
+    return process.log().lines().filter(line -> line.startsWith(start)).toList();
+  }
+
+  private static void awaitLines(ExternalProcess process, String start, int count) {
+    Await.until(
+        () -> count + " lines '" + start + "' in " + process.logFile(),
+        Applications.LIMIT,
+        () -> lines(process, start).size() >= count);
   }
 
   private static ExternalProcess startMembers(String seed) {

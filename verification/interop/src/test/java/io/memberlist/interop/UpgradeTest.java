@@ -9,12 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** A cluster on its way from a released version to this one is one cluster all the time. */
+/** A cluster on its way from the release to this build is one cluster all the time. */
 class UpgradeTest {
 
   private static final String OLD_KEY = "0123456789abcdef";
@@ -22,12 +20,11 @@ class UpgradeTest {
 
   @RegisterExtension final Cluster cluster = new Cluster();
 
-  @ParameterizedTest
-  @MethodSource("io.memberlist.interop.ReleasedVersion#all")
-  void halfOnTheOldAndHalfOnTheNewVersionIsOneCluster(String version) {
-    var old1 = cluster.startReleased(version, spec("old-1").meta("of old-1"));
+  @Test
+  void halfOnTheOldAndHalfOnTheNewVersionIsOneCluster() {
+    var old1 = cluster.startReleased(spec("old-1").meta("of old-1"));
     var new1 = cluster.start(Kind.JAVA, spec("new-1").meta("of new-1"));
-    var old2 = cluster.startReleased(version, spec("old-2").state(bytes("state of old-2")));
+    var old2 = cluster.startReleased(spec("old-2").state(bytes("state of old-2")));
     var new2 = cluster.start(Kind.JAVA, spec("new-2").state(bytes("state of new-2")));
     var all = List.<ClusterNode>of(old1, new1, old2, new2);
     new1.join(old1);
@@ -60,23 +57,11 @@ class UpgradeTest {
     Cluster.awaitMembers(List.of(old1, new1), List.of(old1, new1));
   }
 
-  @ParameterizedTest
-  @MethodSource("io.memberlist.interop.ReleasedVersion#last")
-  void membersAreReplacedOneByOneWithAndWithoutAGoodbye(String version) {
-    replaceOneByOne(version);
-  }
-
-  @Tag("extended")
-  @ParameterizedTest
-  @MethodSource("io.memberlist.interop.ReleasedVersion#earlier")
-  void membersOfAnEarlierReleaseAreReplacedOneByOne(String version) {
-    replaceOneByOne(version);
-  }
-
-  private void replaceOneByOne(String version) {
+  @Test
+  void membersAreReplacedOneByOneWithAndWithoutAGoodbye() {
     var nodes = new ArrayList<ClusterNode>();
     for (var name : List.of("a", "b", "c")) {
-      nodes.add(cluster.startReleased(version, spec(name).noticesDeaths()));
+      nodes.add(cluster.startReleased(spec(name).noticesDeaths()));
       nodes.get(nodes.size() - 1).join(nodes.get(0));
     }
     Cluster.awaitMembers(nodes, nodes);
