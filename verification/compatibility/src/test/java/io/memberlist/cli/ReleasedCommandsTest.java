@@ -11,7 +11,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** A script that calls the command line of a released version can call today's. */
+/** A script that calls the command line of the release can call today's. */
 class ReleasedCommandsTest {
 
   @Test

@@ -77,10 +77,7 @@ class DeclaredApiTest {
     var text = new StringBuilder(Files.readString(ROOT.resolve("README.md")));
     try (var pages = Files.newDirectoryStream(ROOT.resolve("docs"), "*.md")) {
       for (var page : pages) {
-        // This page names what has changed, which does not explain what a type is for.
-        if (!page.endsWith("releases.md")) {
-          text.append(Files.readString(page));
-        }
+        text.append(Files.readString(page));
       }
     }
     return CODE.matcher(text).results().map(MatchResult::group).collect(joining("\n"));
@@ -95,7 +92,7 @@ class DeclaredApiTest {
         .extracting(Type::file)
         .as(
             "Say in the manual or in package-info.java what these types are for. If they are not"
-                + " for users, move them to an internal package, or mark released ones @Internal")
+                + " for users, move them to an internal package")
         .isEmpty();
   }
 

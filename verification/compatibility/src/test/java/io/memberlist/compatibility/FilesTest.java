@@ -18,9 +18,9 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /**
- * What a released version has written is read whole. The files are those of applications that ran:
- * with 45 other members, among them one on IPv6 and names with spaces, slashes and umlauts, and
- * with keys of all lengths that were added at run time. A change of a format adds a file.
+ * Every stored format is read whole. The files are those of applications that ran: with 45 other
+ * members, among them one on IPv6 and names with spaces, slashes and umlauts, and with keys of all
+ * lengths that were added at run time. A change of a format adds a file.
  */
 class FilesTest {
 

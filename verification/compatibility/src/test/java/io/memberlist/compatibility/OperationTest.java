@@ -1,90 +1,51 @@
 package io.memberlist.compatibility;
 
+import static org.awaitility.Awaitility.await;
+
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.actuate.MemberlistEndpoint;
-import io.memberlist.spring.internal.status.CacheStatus;
-import io.memberlist.spring.internal.status.FeatureStatus;
-import io.memberlist.spring.internal.status.JobStatus;
+import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors;
+import io.memberlist.spring.request.ClusterRequests;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Dashboards, alerts and scripts that watch an application of a released version still do. */
+/** Dashboards, alerts and scripts that watch an application of the release still do. */
 class OperationTest {
 
+  private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final JsonMapper JSON = new JsonMapper();
+  private static final Map<String, Set<String>> ANSWERS = new TreeMap<>();
   private static ConfigurableApplicationContext application;
-  private static Map<String, Set<String>> answers;
-
-  @Configuration(proxyBeanMethods = false)
-  @EnableAutoConfiguration
-  static class Application {
-    @Bean
-    MeterRegistry meters() {
-      return new SimpleMeterRegistry();
-    }
-
-    /** Fills the lists of the view of all instances, whose fields no type declares. */
-    @Bean
-    FeatureStatus aFailedJobAndAClearedCache() {
-      return new FeatureStatus() {
-        @Override
-        public List<JobStatus> jobs() {
-          var run = new JobStatus.Run("a", Instant.now(), Duration.ZERO, "Failure");
-          return List.of(new JobStatus("report", "cron 0 0 2 * * *", "a", run));
-        }
-
-        @Override
-        public List<CacheStatus> sharedCaches() {
-          var clear = new CacheStatus.Clear(Instant.now(), "gap", "b has failed");
-          return List.of(new CacheStatus("prices", List.of(clear)));
-        }
-      };
-    }
-  }
+  private static MemberlistEndpoint endpoint;
 
   @BeforeAll
   static void start() {
-    application =
-        new SpringApplicationBuilder(Application.class)
-            .web(WebApplicationType.NONE)
-            .run(
-                "--memberlist.name=a",
-                "--memberlist.bind-addr=127.0.0.1",
-                "--memberlist.bind-port=0",
-                "--memberlist.tags.colour=blue",
-                "--memberlist.leave.propagation-delay=0",
-                "--memberlist.secret-key=AAECAwQFBgcICQoLDA0ODw==",
-                "--management.endpoints.jmx.exposure.include=memberlist",
-                "--spring.jmx.enabled=true",
-                "--spring.main.banner-mode=off");
-    answers = answers();
+    application = EveryFeature.start("a");
+    endpoint = application.getBean(MemberlistEndpoint.class);
+    askAlone();
+    askWithASecondInstance();
+    operate();
   }
 
   @AfterAll
@@ -117,38 +78,90 @@ class OperationTest {
 
   @Test
   void everyRequestIsAnsweredWithTheSameFields() throws IOException {
-    Released.read("endpoint.txt", answers).assertAllIn(answers);
+    Released.read("endpoint.txt", ANSWERS).assertAllIn(ANSWERS);
   }
 
-  /** Makes every request; some meters are there only afterwards. */
-  private static Map<String, Set<String>> answers() {
-    var endpoint = application.getBean(MemberlistEndpoint.class);
-    var own = application.getBean(Memberlist.class).localNode().addressText();
-    var today = new TreeMap<String, Set<String>>();
-    today.put("GET /", fields(endpoint.memberlist()));
+  private static void askAlone() {
+    note("GET /", fields(endpoint.memberlist()));
     for (var section : List.of("members", "keys", "config", "events")) {
-      today.put("GET /" + section, fields(endpoint.section(section, null)));
+      note("GET /" + section, fields(endpoint.section(section, null)));
     }
-    today.put("GET /instances", fieldsIn(endpoint.section("instances", null)));
-    today.put("GET /owner/KEY", fieldsIn(endpoint.owner("tenant")));
-    today.put("GET /members/NAME", fields(endpoint.entry("members", "a")));
-    today.put("POST /tags/NAME", fields(endpoint.change("tags", new String[] {"colour"}, "red")));
-    today.put("DELETE /tags/NAME", fields(endpoint.remove("tags", "colour")));
-    var key = operate(endpoint, "keys", null, "EBESExQVFhcYGRobHB0eHw==");
-    today.put("POST /keys", fields(key));
-    var fingerprint = JSON.valueToTree(key).findValuesAsString("fingerprint").get(1);
-    today.put(
+    note("GET /members/NAME", fields(endpoint.entry("members", "a")));
+    note("GET /prometheus", fieldsIn(endpoint.section("prometheus", null)));
+    awaitField("GET /owners/KEY", "/shards[]/owner", () -> endpoint.owner("tenant"));
+    awaitField(
+        "POST /jobs/NAME",
+        "/exceptionType",
+        () -> endpoint.change("jobs", new String[] {"billing"}, null));
+    application.getBean(ClusterRequests.class).askAll(new EveryFeature.Greeting()).join();
+  }
+
+  /** The second instance has another setting, fails, and is replaced. */
+  private static void askWithASecondInstance() {
+    try (var second = EveryFeature.start("b", "memberlist.health.min-members=3")) {
+      awaitField("GET /instances", "/settings[]/name", OperationTest::instances);
+      awaitField("GET /advice", "/advice[]/names[]", () -> endpoint.section("advice", null));
+      note("POST /sync", fields(operate("sync", null, null)));
+      second.getBean(Memberlist.class).shutdown();
+      await().atMost(LIMIT).until(() -> !node().missing().isEmpty());
+    }
+    note("GET /instances", fieldsIn(instances()));
+    var replacement = EveryFeature.start("c");
+    try (replacement) {
+      awaitField("GET /instances", "/replaced[]/replacedBy", OperationTest::instances);
+    }
+    note("DELETE /members/NAME", fields(endpoint.remove("members", "b")));
+  }
+
+  /** Some meters exist only after these operations. */
+  private static void operate() {
+    note("POST /tags/NAME", fields(endpoint.change("tags", new String[] {"colour"}, "red")));
+    note("DELETE /tags/NAME", fields(endpoint.remove("tags", "colour")));
+
+    var added = operate("keys", null, "EBESExQVFhcYGRobHB0eHw==");
+    note("POST /keys", fields(added));
+    var keys = JSON.valueToTree(added).findValuesAsString("fingerprint");
+    note(
         "POST /keys/FINGERPRINT",
-        fields(endpoint.change("keys", new String[] {fingerprint}, null)));
-    today.put("POST /join", fields(operate(endpoint, "join", own, null)));
-    today.put("POST /leave", fields(operate(endpoint, "leave", null, null)));
-    today.put("POST /start", fields(operate(endpoint, "start", null, null)));
-    return today;
+        fields(endpoint.change("keys", new String[] {keys.get(1)}, null)));
+    note("DELETE /keys/FINGERPRINT", fields(endpoint.remove("keys", keys.get(0))));
+    note("POST /cluster-keys", fields(operate("cluster-keys", null, "ICEiIyQlJicoKSorLC0uLw==")));
+    note("DELETE /cluster-keys/FINGERPRINT", fields(endpoint.remove("cluster-keys", keys.get(1))));
+    note("a failed request", fieldsIn(example(OperationDescriptors.Failure.class)));
+    note("a refused change of keys", fieldsIn(example(OperationDescriptors.Obstacles.class)));
+
+    note("POST /join", fields(operate("join", node().localNode().addressText(), null)));
+    note("POST /leave", fields(operate("leave", null, null)));
+    note("POST /start", fields(operate("start", null, null)));
+    node().shutdown();
+    note("GET /instances", fieldsIn(instances()));
+  }
+
+  private static Memberlist node() {
+    return application.getBean(Memberlist.class);
+  }
+
+  private static Object instances() {
+    return endpoint.section("instances", null);
+  }
+
+  private static void note(String request, Set<String> fields) {
+    ANSWERS.computeIfAbsent(request, name -> new TreeSet<>()).addAll(fields);
+  }
+
+  /** Repeats a request until its answer has the text field, and notes that answer. */
+  private static void awaitField(String request, String field, Callable<Object> answer) {
+    note(
+        request,
+        await(request + " with " + field)
+            .atMost(LIMIT)
+            .ignoreExceptions()
+            .until(() -> fieldsIn(answer.call()), fields -> fields.contains(field + " STRING")));
   }
 
   private static @Nullable Object operate(
-      MemberlistEndpoint endpoint, String name, @Nullable String seeds, @Nullable String key) {
-    return endpoint.operate(name, seeds, Duration.ofSeconds(5), key, false);
+      String name, @Nullable String seeds, @Nullable String key) {
+    return endpoint.operate(name, seeds, Duration.ofSeconds(5), key, null);
   }
 
   /** All that an answer of this type can have, whatever this one has. */

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.json.JsonParserFactory;
 import org.springframework.core.io.UrlResource;
 
-/** The configuration of an application for a released version configures the same today. */
+/** The configuration of an application for the release configures the same today. */
 class PropertiesTest {
 
   /** Those that depend on the preset have it in their description. */

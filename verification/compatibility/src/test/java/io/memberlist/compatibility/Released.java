@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A record of what the released versions offered, as text: names, and indented below each what it
- * has. Right after a release, {@code ./mvnw verify -Dreleased=write} adds what was new in it; it
- * never takes a line out.
+ * A record of what the release offers, as text: names, and indented below each what it has. Right
+ * after a release, {@code ./mvnw verify -Dreleased=write} adds what was new in it; it never takes a
+ * line out.
  */
 public final class Released {
 
@@ -64,12 +64,8 @@ public final class Released {
     Files.writeString(file, text);
   }
 
-  Map<String, Set<String>> entries() {
-    return entries;
-  }
-
   /** What of the record is not there today, in a sentence each. */
-  List<String> missingIn(Map<String, ? extends Collection<String>> today) {
+  private List<String> missingIn(Map<String, ? extends Collection<String>> today) {
     var missing = new ArrayList<String>();
     entries.forEach(
         (name, details) -> {
@@ -88,16 +84,11 @@ public final class Released {
   /** Fails if something is missing, and tells a maintainer what to do. */
   public void assertAllIn(Map<String, ? extends Collection<String>> today) {
     assertThat(entries).isNotEmpty();
-    assertNone(missingIn(today));
-  }
-
-  void assertNone(List<String> broken) {
-    assertThat(broken)
+    assertThat(missingIn(today))
         .as(
-            "What was written for a released version has to work with the next one. Keep these, "
-                + "deprecated if they have a successor. If nobody can have relied on one, take its "
-                + "line out of verification/compatibility/%s and say why in the commit. What is new "
-                + "since the release needs no line.",
+            "What was written for the release has to keep working. Restore these. If users gain "
+                + "from the change, give it a step in CHANGELOG.md, and change its lines in "
+                + "verification/compatibility/%s. What is new since the release needs no line.",
             file)
         .isEmpty();
   }
