@@ -10,3 +10,5 @@ create table stocktaking (instance text not null);
 
 create table invoice (id bigint primary key);
 create table filing (invoice bigint not null, instance text not null);
+
+create table reply (survey bigint not null, instance text not null);

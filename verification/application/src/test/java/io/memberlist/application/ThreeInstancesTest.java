@@ -31,9 +31,7 @@ class ThreeInstancesTest {
   static void deploy() throws Exception {
     shop =
         new Deployment(
-            "three",
-            "--spring.profiles.include=stocktaking,invoicing",
-            "--spring.task.execution.mode=force");
+            "three", "--spring.profiles.include=invoicing", "--spring.task.execution.mode=force");
     shop.serve(shop.start(BUILD, List.of("first-1", "first-2", "first-3")));
   }
 

@@ -18,10 +18,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 
-/**
- * Background work that calls by name and publishes. It has a profile, because the releases cannot
- * do that while they stop.
- */
+/** Background work that calls by name and publishes. Only the tests that need it switch it on. */
 @RestController
 @Profile("invoicing")
 class Invoicing {

@@ -9,9 +9,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A yearly job with a "run now" button. It has a profile, because the last release lacks that. */
+/** A yearly job with a "run now" button. */
 @RestController
-@Profile("stocktaking")
+@Profile("!web")
 class Stocktaking {
 
   private final MemberlistCoordinator coordinator;
