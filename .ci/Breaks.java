@@ -26,8 +26,6 @@ final class Breaks {
   public static void main(String[] arguments) {
     var options = new JarArchiveComparatorOptions();
     options.setAccessModifier(AccessModifier.PROTECTED);
-    // Config.Builder has its methods as bridges to a superclass that is not public.
-    options.setIncludeSynthetic(true);
     options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
     options.setClassPathMode(JarArchiveComparatorOptions.ClassPathMode.TWO_SEPARATE_CLASSPATHS);
     options.setOldClassPath(List.of(arguments[0].split(":")));
