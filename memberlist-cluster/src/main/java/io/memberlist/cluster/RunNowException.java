@@ -22,8 +22,6 @@ public final class RunNowException extends RuntimeException {
      * it has neither a key nor {@code memberlist.trusted-network=true}.
      */
     NOT_TRUSTED,
-    /** The job's instance runs a version that cannot start a job on demand. */
-    TOO_OLD,
     /**
      * The job's instance or this one went away before the outcome was known. That includes 30 s
      * without a sign of life from the job's instance, so the job may still be running there.

@@ -292,12 +292,12 @@ class RunNowTest {
 
   @ParameterizedTest
   @MethodSource(SEEDS)
-  void itFailsForAnUnknownNameAnOldInstanceAndAJobThatNobodyHas(long seed) {
+  void itFailsForAnUnknownNameAnInstanceThatTakesNoRequestsAndAJobThatNobodyHas(long seed) {
     startWithoutRequests(seed);
     var caller = open(stage.line.get(1));
 
     assertThat(reasonOf(caller.runNow("biling"))).isEqualTo(Reason.UNKNOWN_JOB);
-    assertThat(reasonOf(caller.runNow(JOB))).isEqualTo(Reason.TOO_OLD);
+    assertThat(reasonOf(caller.runNow(JOB))).isEqualTo(Reason.NO_INSTANCE);
 
     stage.coordinator(0).addJob("export", "nightly");
     stage.run(1000);

@@ -148,7 +148,7 @@ class RequestsTest {
   }
 
   @Test
-  void aTraceReachesTheHandlersAndIsNothingToAnOlderVersion() {
+  void aTraceReachesTheHandlersAndTravelsAsAValueForRequestZero() {
     start(2);
     var traces = new ArrayList<String>();
     var tracing =

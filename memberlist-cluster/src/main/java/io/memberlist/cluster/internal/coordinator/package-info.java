@@ -45,8 +45,6 @@
  *       list.
  *   <li><i>Idle instance</i>: one that is in line by its metadata, but has not opened the
  *       coordinator's channel.
- *   <li><i>Older version</i>: a version of this library that reports neither jobs nor readiness. A
- *       <i>legacy version</i> is an older version that has no channels at all.
  * </ul>
  */
 @NullMarked

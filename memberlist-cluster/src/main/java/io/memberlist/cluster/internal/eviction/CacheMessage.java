@@ -58,9 +58,6 @@ sealed interface CacheMessage {
    * A ping from a member that is waiting for eviction {@code id} to the member that made it. The
    * ping is sent back on the eviction channel, which keeps messages in order, so its return shows
    * that no eviction up to {@code id} is still in flight.
-   *
-   * <p>Older releases do not know this type and never receive it: they send no pings, and never
-   * tell another member to wait for an eviction.
    */
   record Echo(Id id) implements CacheMessage {
     @Override

@@ -184,7 +184,7 @@ public final class Call {
   private static String describe(Answer.Failure<Report> failure) {
     return failure.cause() == Answer.Failure.Cause.NO_HANDLER
         ? "does not take part; set 'memberlist.encryption.rotation.enabled' there or, if it is a Go"
-            + " program or an older release, change the keys member by member"
+            + " program, change the keys member by member"
         : "has failed: " + failure.message();
   }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Prevents instances that disagree on the number of shards in a named set from being ready to own
  * shards at the same time. An instance that finds such a peer already ready waits and owns nothing.
- * The peer need not do anything, so it may run an older version of this library.
+ * The peer need not do anything.
  */
 final class ShardCounts {
 

@@ -31,9 +31,6 @@ public final class RunFailures {
                   + " memberlist.trusted-network=true if only members can reach the port. Adding a"
                   + " key in one rolling restart splits the cluster, so stop all instances, or"
                   + " switch encryption on in three restarts";
-          case TOO_OLD ->
-              "The job '%s' is on %s, whose version is too old to start a job on demand. Finish the"
-                  + " upgrade";
           case INSTANCE_GONE ->
               "The outcome of the job '%s' is unknown, because %s has gone away. The job may have"
                   + " run wholly, partly or not at all";

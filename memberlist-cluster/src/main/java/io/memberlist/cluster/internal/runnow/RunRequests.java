@@ -288,7 +288,7 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
 
   @Override
   public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
-    sentTo(member.name()::equals).forEach(call -> failSent(call, Reason.TOO_OLD));
+    sentTo(member.name()::equals).forEach(call -> failSent(call, Reason.NO_INSTANCE));
   }
 
   /**

@@ -34,7 +34,6 @@ final class ScriptedInstance implements ChannelHandler, QuorumGuard.User {
 
   boolean released;
   boolean answers = true;
-  boolean olderVersion;
   long clockLeadSeconds;
   Duration startedAt;
   final Map<String, String> schedules = new LinkedHashMap<>();
@@ -153,7 +152,7 @@ final class ScriptedInstance implements ChannelHandler, QuorumGuard.User {
         runs,
         false,
         waiting,
-        olderVersion ? null : new Profile(!scene.unready.contains(node.name()), clock, jobs));
+        new Profile(!scene.unready.contains(node.name()), clock, jobs));
   }
 
   @Override

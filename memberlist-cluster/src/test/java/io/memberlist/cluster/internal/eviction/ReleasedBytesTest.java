@@ -10,8 +10,8 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 /**
- * Evictions and reports as releases 09d45f0a and b640d371 wrote them. Old and new members exchange
- * them during an upgrade, so a new format adds a sample and changes none.
+ * Evictions and reports as 3e6c22ad writes them. Members exchange them during an upgrade, so a new
+ * format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 

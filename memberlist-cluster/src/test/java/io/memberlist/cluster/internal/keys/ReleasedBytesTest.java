@@ -9,8 +9,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The steps of a key rotation and their reports as release 09d45f0a wrote them. Old and new members
- * exchange them during an upgrade, so a new format adds a sample and changes none.
+ * The steps of a key rotation and their reports as 3e6c22ad writes them. Members exchange them
+ * during an upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 

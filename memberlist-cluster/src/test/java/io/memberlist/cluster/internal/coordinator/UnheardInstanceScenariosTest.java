@@ -3,7 +3,6 @@ package io.memberlist.cluster.internal.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Level;
 import io.memberlist.OperationTimeoutException;
 import io.memberlist.cluster.Roster;
 import java.time.Duration;
@@ -14,134 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who runs what beside instances of earlier releases, and beside those not yet heard. */
-class MixedClusterScenariosTest extends Scene {
+/** Who runs what beside instances that are idle or not yet heard. */
+class UnheardInstanceScenariosTest extends Scene {
 
-  MixedClusterScenariosTest() {
+  UnheardInstanceScenariosTest() {
     withoutChannels.add("old");
-  }
-
-  @Test
-  void whatFallsToAReleaseWithoutChannelsIsNotRepeatedEvenBeforeItIsNamed() {
-    var old = idle("old");
-    var b = app("b");
-    b.due(1);
-    assertThat(b.coordinator.current()).isEmpty();
-
-    leave(old);
-    b.untilCoordinator();
-
-    assertThat(ran).isEmpty();
-    assertSkips();
-  }
-
-  @Test
-  void aReleaseWithoutChannelsKeepsTheRoleUntilItHasSettledOnAnOlderInstance() {
-    idle("old");
-    var b = app("b");
-    pass(5300);
-    assertThat(b.coordinator.current()).contains("old");
-    starts.put("a", 1L);
-    var a = scripted("a");
-    b.due(1);
-
-    pass(5300);
-    assertThat(b.coordinator.current()).contains("a");
-    a.runs(2);
-
-    assertSkips();
-  }
-
-  @Test
-  void besideAReleaseWithoutChannelsTheOldestHoldsWhetherItIsReadyOrNot() {
-    var a = app("a");
-    idle("old");
-    a.due(1);
-    a.untilCoordinator();
-    unready.add("a");
-    scripted("b", it -> it.role = Role.WANTING);
-    pass(6000);
-    a.due(2);
-
-    assertThat(ran).containsExactly("a 1", "a 2");
-  }
-
-  @Test
-  void aHolderGivesWayToAnOlderInstanceWithoutChannelsOnlyAfterTheSettleTime() {
-    var b = app("b");
-    b.untilCoordinator();
-    starts.put("old", 1L);
-
-    idle("old");
-
-    assertThat(until(() -> !b.coordinator.isCoordinator())).isBetween(4700L, 5300L);
-    assertThat(b.coordinator.current()).contains("old");
-  }
-
-  @Test
-  void besideAReleaseWithoutChannelsAHandOverTakesEffectOnlyAfterTheLeave() {
-    var a = holder("a");
-    var b = app("b");
-    idle("old");
-    pass(5300);
-    assertThat(b.coordinator.current()).contains("a");
-
-    b.due(1);
-    a.release();
-    pass(1000);
-    assertThat(b.coordinator.current()).isEmpty();
-    leave(a.node);
-
-    assertThat(b.untilCoordinator()).isBetween(4700L, 5300L);
-    assertThat(ran).containsExactly("b 1");
-  }
-
-  @Test
-  void besideAnOlderVersionAJobStaysWithACoordinatorThatLacksIt() {
-    holder("a");
-    var b = app("b", JOB);
-    scripted("c", it -> it.olderVersion = true);
-    pass(5300);
-
-    b.due(1);
-
-    assertThat(ran).isEmpty();
-    assertThat(logged(Level.WARN)).singleElement().asString().contains("job runs nowhere");
-  }
-
-  @Test
-  void besideAnOlderVersionAJobStaysWithAnIdleCoordinator() {
-    idle("a");
-    var b = app("b", JOB);
-    scripted("c", it -> it.olderVersion = true);
-    pass(5300);
-
-    b.due(1);
-
-    assertThat(ran).isEmpty();
-  }
-
-  @Test
-  void besideAnOlderVersionAHolderDoesNotGiveWayToAnIdleInstance() {
-    var b = coordinator("b");
-    scripted("c", it -> it.olderVersion = true);
-    starts.put("a", 1L);
-
-    idle("a");
-
-    assertThat(b.coordinator.isCoordinator()).isTrue();
-  }
-
-  @Test
-  void anOlderVersionWhoseClockIsAheadIsNotTakenToSkipRuns() {
-    var a = holder("a");
-    a.olderVersion = true;
-    a.tell();
-    app("b").due(100);
-
-    a.runs(3700);
-
-    assertSkips();
   }
 
   @Test
@@ -419,19 +295,5 @@ class MixedClusterScenariosTest extends Scene {
 
     assertThat(b.coordinator.isCoordinator()).isTrue();
     assertSkips("WARN 1: an instance that may have run it went away");
-  }
-
-  @Test
-  void besideAReleaseWithoutChannelsAHolderThatWasCutOffResumesAtOnce() {
-    var a = app("a", builder -> builder.minMembers(3));
-    idle("old");
-    scripted("b");
-    a.untilCoordinator();
-    cluster.partition("b");
-    a.untilItNamesNobody();
-
-    cluster.heal();
-
-    assertThat(a.untilCoordinator()).isLessThan(4000);
   }
 }
