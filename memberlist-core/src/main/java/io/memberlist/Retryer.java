@@ -16,10 +16,9 @@ import java.util.function.Supplier;
  * var result = retryer.call(() -> memberlist.join(seeds));
  * }</pre>
  *
- * @deprecated Use {@link io.memberlist.join.RetryingJoin} to retry a join, as the Spring Boot
- *     starter does, and a retry library for other operations.
+ * <p>To retry a join, prefer {@link io.memberlist.join.RetryingJoin}, as the Spring Boot starter
+ * does.
  */
-@Deprecated
 public final class Retryer {
 
   /** Strategy for waiting between attempts. */

@@ -80,7 +80,10 @@ public final class TransportBindException extends MemberlistException {
     return port;
   }
 
-  /** Returns whether the port is already in use. */
+  /**
+   * Returns whether the port is already in use. That is false for port 0, and for an address that
+   * this machine lacks, even a loopback one.
+   */
   public boolean portInUse() {
     return portInUse;
   }

@@ -17,10 +17,9 @@ import org.jspecify.annotations.Nullable;
  * var config = Config.local().name("a").transportFactory(network.factory()).build();
  * }</pre>
  *
- * @deprecated Use {@code VirtualCluster} of {@code memberlist-test}, which also has virtual time,
- *     losses and partitions.
+ * <p>{@code VirtualCluster} of {@code memberlist-test} also has virtual time, losses and
+ * partitions.
  */
-@Deprecated
 public final class MockNetwork {
 
   private final AtomicInteger lastPort = new AtomicInteger();

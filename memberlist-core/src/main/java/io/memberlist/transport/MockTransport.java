@@ -29,10 +29,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A transport on a {@link MockNetwork}. Packets arrive in order and are lost only if 1024 are
  * already queued; streams are in-memory pipes.
- *
- * @deprecated Use {@code VirtualCluster} of {@code memberlist-test}.
  */
-@Deprecated
 public final class MockTransport implements Transport {
 
   static final InetAddress HOST = IpAddress.inetAddress(new byte[] {127, 0, 0, 1});

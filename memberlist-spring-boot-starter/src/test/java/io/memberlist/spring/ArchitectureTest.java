@@ -34,8 +34,8 @@ class ArchitectureTest {
   private static final List<String> FEATURES =
       List.of("bus", "cache", "events", "jobs", "ownership", "request", "websocket");
 
-  /** Released types cannot move, so these pairs use each other. Do not add to them. */
-  private static final List<String> RELEASED_CYCLES =
+  /** These pairs use each other. Do not add to them. */
+  private static final List<String> KNOWN_CYCLES =
       List.of(
           // The beans that wire the node share a package with the properties and NodeTags.
           "autoconfigure and autoconfigure.announce",
@@ -50,7 +50,6 @@ class ArchitectureTest {
           "cluster and internal.cache",
           "cluster and internal.events",
           "cluster and internal.jobs",
-          "cluster and internal.lifecycle",
           // MemberlistRequestsAutoConfiguration is beside ClusterRequests.
           "internal.request and request");
 
@@ -72,7 +71,6 @@ class ArchitectureTest {
   private static final List<String> THREAD_CREATORS =
       List.of(
           "CommitRepeats",
-          "EventConnection",
           "Heartbeats",
           "JdbcSeeds",
           "JobRunner",
@@ -84,7 +82,6 @@ class ArchitectureTest {
           "MemberlistEventPublisher",
           "MemberlistJdbcAutoConfiguration",
           "MemberlistLifecycle",
-          "OldMemberQueues",
           "OverviewFeed",
           "OwnerRouting",
           "ReadinessGroup",
@@ -150,21 +147,21 @@ class ArchitectureTest {
   }
 
   @Test
-  void onlyReleasedNamesMakePackagesUseEachOther() {
+  void onlyKnownPackagesUseEachOther() {
     var uses = uses();
 
     assertThat(uses)
         .filteredOn(use -> use.get(0).compareTo(use.get(1)) < 0)
         .filteredOn(use -> uses.contains(List.of(use.get(1), use.get(0))))
         .map(use -> String.join(" and ", use))
-        .containsExactlyInAnyOrderElementsOf(RELEASED_CYCLES);
+        .containsExactlyInAnyOrderElementsOf(KNOWN_CYCLES);
   }
 
   @Test
   void noOtherPackagesFormACycleOfAnyLength() {
     var uses = uses();
     uses.removeIf(
-        use -> RELEASED_CYCLES.contains(String.join(" and ", use.stream().sorted().toList())));
+        use -> KNOWN_CYCLES.contains(String.join(" and ", use.stream().sorted().toList())));
 
     assertThat(withinCycles(uses)).isEmpty();
   }

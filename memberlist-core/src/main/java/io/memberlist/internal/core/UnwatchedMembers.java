@@ -20,7 +20,7 @@ final class UnwatchedMembers {
   enum Reason {
     UNSUPPORTED(
         Metric.MEMBERS_UNWATCHED_UNSUPPORTED,
-        "it does not keep connections open, as Go programs and older releases do not",
+        "it does not keep connections open, as Go programs do not",
         Duration.ofMinutes(10),
         Duration.ofMinutes(10)),
     UNREACHABLE(

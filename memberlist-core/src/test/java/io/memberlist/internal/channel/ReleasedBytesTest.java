@@ -8,8 +8,8 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 /**
- * Link reports and the codes in frames as release 09d45f0a wrote them. Old and new members exchange
- * them during an upgrade, so a new format adds a sample and changes none.
+ * Link reports and the codes in frames as 3e6c22ad writes them. Members exchange them during an
+ * upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 

@@ -9,8 +9,7 @@ import org.springframework.context.annotation.Conditional;
 
 /**
  * Matches unless the given auto-configuration is excluded. On a nested configuration, it lets users
- * disable just that part by excluding the given class. Without a value, it checks the annotated
- * class, so that its exclusion holds even if another configuration imports it.
+ * disable just that part by excluding the given class.
  *
  * @hidden
  */
@@ -20,6 +19,6 @@ import org.springframework.context.annotation.Conditional;
 @Conditional(OnNotExcludedCondition.class)
 public @interface ConditionalOnNotExcluded {
 
-  /** The auto-configuration that users can exclude; defaults to the annotated class. */
-  Class<?>[] value() default {};
+  /** The auto-configuration that users can exclude. */
+  Class<?> value();
 }

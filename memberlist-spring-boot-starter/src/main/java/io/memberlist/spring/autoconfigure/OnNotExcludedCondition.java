@@ -1,6 +1,5 @@
 package io.memberlist.spring.autoconfigure;
 
-import java.util.List;
 import java.util.Objects;
 import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
@@ -8,7 +7,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
-import org.springframework.core.type.ClassMetadata;
 
 /** Implements {@link ConditionalOnNotExcluded}. */
 final class OnNotExcludedCondition extends SpringBootCondition {
@@ -20,8 +18,7 @@ final class OnNotExcludedCondition extends SpringBootCondition {
         Objects.requireNonNull(
                 metadata.getAnnotationAttributes(ConditionalOnNotExcluded.class.getName(), true))
             .get("value");
-    var names = List.of((String[]) Objects.requireNonNull(named));
-    var name = names.isEmpty() ? ((ClassMetadata) metadata).getClassName() : names.get(0);
+    var name = (String) Objects.requireNonNull(named);
     var report = ConditionEvaluationReport.get(Objects.requireNonNull(context.getBeanFactory()));
     boolean excluded = report.getExclusions().contains(name);
     var message = ConditionMessage.forCondition(ConditionalOnNotExcluded.class);

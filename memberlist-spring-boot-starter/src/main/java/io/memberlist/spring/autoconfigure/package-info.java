@@ -18,8 +18,6 @@
  *       io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException}, {@link
  *       io.memberlist.spring.autoconfigure.InvalidMemberlistKeyException} or {@link
  *       io.memberlist.spring.autoconfigure.NotEnoughSeedsException}.
- *   <li>{@link io.memberlist.spring.autoconfigure.MemberlistWebServerAutoConfiguration} is
- *       deprecated, and remains for applications that exclude or import it.
  * </ul>
  */
 @NullMarked

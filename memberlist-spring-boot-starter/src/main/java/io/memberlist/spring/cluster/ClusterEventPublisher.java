@@ -10,10 +10,10 @@ public interface ClusterEventPublisher {
    * Sends an event to every member, and never blocks. A member that stays in the cluster gets this
    * instance's events once and in order, or a {@link ClusterEventsMissedEvent}.
    *
-   * <p>Within a transaction, blocking or reactive, the event is sent after the commit, so that
-   * receivers can see the related changes in the database. It is not sent after a rollback, or if
-   * the outcome is unknown. Detecting a reactive transaction requires deprecated Reactor hooks that
-   * affect the whole JVM, so use {@link ReactiveClusterEventPublisher} in reactive code.
+   * <p>Within a transaction, the event is sent after the commit, so that receivers can see the
+   * related changes in the database. It is not sent after a rollback, or if the outcome is unknown.
+   * A plain call cannot find a reactive transaction, so use {@link ReactiveClusterEventPublisher}
+   * in reactive code.
    *
    * <p>An event that is published during startup, before the node runs, is kept until the node has
    * first tried to join.
@@ -22,7 +22,9 @@ public interface ClusterEventPublisher {
    * @return the id that receivers see
    * @throws IllegalArgumentException if the type lacks that annotation, no codec supports it, or
    *     the event is too large
-   * @throws IllegalStateException if the node has been stopped, or has yet to be started manually
+   * @throws IllegalStateException if the node has been stopped, or has yet to be started manually;
+   *     or if the application has reactive transactions, and the caller is a Reactor pipeline or a
+   *     coroutine that has not begun a blocking transaction
    */
   String publish(Object event);
 

@@ -87,7 +87,7 @@ public sealed class JsonClusterEventCodec implements ClusterEventCodec
         return whole ? THE_SAME : null;
       }
       // The application's mapper counts fewer nodes if it has its own serializer for Node. Then
-      // send only that mapper's JSON, partly because older versions read no other.
+      // send only that mapper's JSON.
       int nodes = standard.get().countNodes(event);
       return nodes > 0 && mapper.get().countNodes(event) < nodes ? null : common;
     } catch (RuntimeException | StackOverflowError e) {

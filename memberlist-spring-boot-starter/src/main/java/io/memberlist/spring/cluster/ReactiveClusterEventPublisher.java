@@ -5,7 +5,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Publishes cluster events from reactive code and coroutines. Unlike {@link ClusterEventPublisher},
- * it needs no hooks in Reactor to find a reactive transaction. It is a bean if Reactor is present.
+ * it finds a reactive transaction. It is a bean if Reactor is present.
  */
 public interface ReactiveClusterEventPublisher {
 
@@ -14,9 +14,8 @@ public interface ReactiveClusterEventPublisher {
    * of {@link ClusterEventPublisher#publish}, and emits that method's exceptions as errors.
    *
    * <p>If the subscriber's context has a transaction, the {@code Mono} completes at once and the
-   * event is sent after the commit. It is not sent after a rollback, or if the outcome is unknown.
-   * Spring does not report a reactive rollback to a savepoint, so an event of a nested transaction
-   * shares the outcome of the outer one.
+   * event is sent after the commit. It is not sent after a rollback, also of a nested transaction,
+   * or if the outcome is unknown.
    *
    * @param event an instance of a type annotated with {@link ClusterEvent}
    * @return the id that receivers see

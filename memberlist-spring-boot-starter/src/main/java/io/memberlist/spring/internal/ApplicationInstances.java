@@ -80,8 +80,7 @@ public final class ApplicationInstances {
 
   /**
    * Returns whether two members take part in the same coordinator election. Application names are
-   * compared case-sensitively, as in earlier releases, because members of different releases must
-   * agree on who takes part.
+   * compared case-sensitively.
    */
   public static boolean shareCoordinator(Node one, Node other) {
     return haveSameTag(one, other) && (isNamed(one) || bothOrNeitherHaveMetadata(one, other));

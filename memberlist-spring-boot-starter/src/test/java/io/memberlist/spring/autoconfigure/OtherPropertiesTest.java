@@ -3,6 +3,7 @@ package io.memberlist.spring.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.ConfigException.Violation;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorAutoConfiguration;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ class OtherPropertiesTest {
         .withConfiguration(
             AutoConfigurations.of(
                 MemberlistClusterEventsAutoConfiguration.class,
+                MemberlistCacheEvictionAutoConfiguration.class,
                 MemberlistCoordinatorAutoConfiguration.class))
         .withPropertyValues(properties)
         .run(
@@ -37,7 +39,6 @@ class OtherPropertiesTest {
             violations(
                 "memberlist.suspicion-mult=0",
                 "memberlist.cluster-events.max-size=-1B",
-                "memberlist.cluster-events.duplicate-window=0",
                 "memberlist.cache-eviction.enabled=true",
                 "memberlist.coordinator.settle-time=-1s",
                 "memberlist.coordinator.min-members=0",
@@ -46,8 +47,6 @@ class OtherPropertiesTest {
         .containsExactlyInAnyOrder(
             new Violation("memberlist.suspicion-mult", "0", "must be at least 1"),
             new Violation("memberlist.cluster-events.max-size", "-1B", "must not be negative"),
-            new Violation(
-                "memberlist.cluster-events.duplicate-window", "0s", "must be greater than 0"),
             new Violation("memberlist.coordinator.settle-time", "-1s", "must not be negative"),
             new Violation("memberlist.coordinator.min-members", "0", "must be at least 1"),
             new Violation("memberlist.discovery.port", "70000", "must be within 1..65535"),
@@ -56,12 +55,8 @@ class OtherPropertiesTest {
 
   @Test
   void sizesThatNoArrayHas() {
-    assertThat(
-            violations(
-                "memberlist.cluster-events.max-gossip-size=-1B",
-                "memberlist.cluster-events.max-size=3GB"))
+    assertThat(violations("memberlist.cluster-events.max-size=3GB"))
         .extracting(Violation::field)
-        .containsExactly(
-            "memberlist.cluster-events.max-gossip-size", "memberlist.cluster-events.max-size");
+        .containsExactly("memberlist.cluster-events.max-size");
   }
 }

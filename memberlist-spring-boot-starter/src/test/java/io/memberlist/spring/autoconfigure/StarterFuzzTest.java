@@ -9,6 +9,7 @@ import io.memberlist.InvalidKeyException;
 import io.memberlist.JoinResult;
 import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
+import io.memberlist.join.PeersFile;
 import io.memberlist.spring.cluster.RecordClusterEventCodec;
 import io.memberlist.spring.test.TestApplication;
 import java.io.IOException;
@@ -74,8 +75,8 @@ public class StarterFuzzTest {
         var file = Files.createTempFile("peers", ".txt");
         try {
           Files.write(file, input);
-          try (var peers = new PeersFile(file)) {
-            assertThat(peers.delegate.formerMembers()).allMatch(line -> !line.isBlank());
+          try (var peers = PeersFile.open(file)) {
+            assertThat(peers.formerMembers()).allMatch(line -> !line.isBlank());
           }
         } finally {
           Files.delete(file);

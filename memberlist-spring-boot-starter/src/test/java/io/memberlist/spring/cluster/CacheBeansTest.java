@@ -2,6 +2,7 @@ package io.memberlist.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.cluster.internal.eviction.Eviction;
 import java.util.Collection;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ import org.springframework.context.event.EventListener;
 @ExtendWith(OutputCaptureExtension.class)
 class CacheBeansTest extends EvictingContext {
 
-  private static final CacheEviction TEA = new CacheEviction("prices", "text", "tea");
+  private static final Eviction TEA = Evictions.ofText("prices", "tea");
 
   static final class FinalCache extends ConcurrentMapCache {
     FinalCache() {

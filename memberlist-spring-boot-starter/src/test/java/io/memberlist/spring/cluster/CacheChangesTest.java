@@ -3,9 +3,10 @@ package io.memberlist.spring.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.memberlist.cluster.internal.eviction.Eviction;
+import io.memberlist.cluster.internal.eviction.KeyText;
 import io.memberlist.spring.internal.cache.SharedCaches;
 import java.time.DayOfWeek;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -57,8 +57,8 @@ import reactor.core.publisher.Mono;
 @ExtendWith(OutputCaptureExtension.class)
 class CacheChangesTest {
 
-  private static final CacheEviction TEA = new CacheEviction("prices", "text", "tea");
-  private static final CacheEviction ALL = new CacheEviction("prices", null, null);
+  private static final Eviction TEA = Evictions.ofText("prices", "tea");
+  private static final Eviction ALL = new Eviction("prices", null);
   private static final List<Object> sent = new ArrayList<>();
   private static final Cache unmanaged = new ConcurrentMapCache("prices");
 
@@ -71,13 +71,6 @@ class CacheChangesTest {
   @Configuration
   @EnableCaching
   static class Caches {
-    @Bean
-    static CacheEvictions evictions(ObjectProvider<CacheManager> managers) {
-      ClusterEventPublisher recorder = event -> String.valueOf(sent.add(event));
-      return new CacheEvictions(
-          Set.of(" prices ", "stock, stokc,taxes,"), () -> recorder, () -> managers);
-    }
-
     @Bean
     CaffeineCacheManager caffeine() {
       var manager = new CaffeineCacheManager();
@@ -260,6 +253,7 @@ class CacheChangesTest {
     context
         .getBeanFactory()
         .registerScope("request", new org.springframework.web.context.request.RequestScope());
+    Evictions.share(context, Set.of(" prices ", "stock, stokc,taxes,"), sent);
     context.register(Caches.class);
     context.refresh();
     prices = context.getBean(Prices.class);
@@ -290,8 +284,8 @@ class CacheChangesTest {
     return all;
   }
 
-  private static void receive(Object eviction) {
-    context.publishEvent(new ReceivedClusterEvent<>(eviction, "b", "1", Instant.EPOCH, false));
+  private static void receive(Eviction eviction) {
+    Evictions.receive(context, eviction);
   }
 
   private static List<Object> sentBy(Runnable change) {
@@ -440,8 +434,8 @@ class CacheChangesTest {
   @Test
   void aKeyOfAnUnseenClassIsFoundInTheNativeCache() {
     var key = new SimpleKey(new Sku("tea", DayOfWeek.MONDAY), 1);
-    var eviction = new ArrayList<>();
-    var sender = new SharedCaches(Set.of("prices"), each -> eviction.add(CacheEviction.of(each)));
+    var eviction = new ArrayList<Eviction>();
+    var sender = new SharedCaches(Set.of("prices"), eviction::add);
     ((Cache) sender.intercept(new ConcurrentMapCache("prices"))).evict(key);
     var store = ((CaffeineCache) manager("caffeine").getCache("prices")).getNativeCache();
     store.put(key, "price");
@@ -460,7 +454,7 @@ class CacheChangesTest {
 
     for (var type : List.of("int", "java.lang.Runtime")) {
       cache.put("rum", "price");
-      receive(new CacheEviction("prices", type, "no number"));
+      receive(new Eviction("prices", new KeyText(type, "no number")));
       assertThat(cache.get("rum")).isNull();
     }
   }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.test.ReactiveDatabase;
 import io.memberlist.spring.test.TestApplication;
@@ -20,8 +21,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -72,8 +78,6 @@ class CacheEvictionTest {
     all.add("memberlist.name=" + name);
     all.add("memberlist.cache-eviction.enabled=true");
     all.add("memberlist.cache-eviction.caches=prices");
-    // One test publishes an event, which would hook Reactor for those that follow.
-    all.add("memberlist.cluster-events.reactor-hooks=false");
     return TestApplication.startWithoutWeb(List.of(Caches.class), all.toArray(String[]::new));
   }
 
@@ -98,6 +102,44 @@ class CacheEvictionTest {
   private static void fill(TestApplication application, Object... keys) {
     for (var key : keys) {
       cache(application, "prices").put(key, "price");
+    }
+  }
+
+  static class OwnPublisher {
+    @Bean
+    ClusterEventPublisher publisher() {
+      return event -> "";
+    }
+  }
+
+  /** Stands for an aspect that matches the publisher. */
+  static class ProxiedPublisher implements BeanPostProcessor {
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+      return bean instanceof ClusterEventPublisher ? new ProxyFactory(bean).getProxy() : bean;
+    }
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(classes = {OwnPublisher.class, ProxiedPublisher.class})
+  void evictionsTravelWhateverThePublisherIs(Class<?> publisher) {
+    try (var plain = start("plain");
+        var other =
+            TestApplication.startWithoutWeb(
+                List.of(Caches.class, publisher),
+                "memberlist.name=other",
+                "memberlist.join.seeds=" + plain.seed(),
+                "memberlist.cache-eviction.enabled=true",
+                "memberlist.cache-eviction.caches=prices")) {
+      await().until(() -> plain.memberlist().numMembers() == 2);
+      fill(plain, "there");
+      fill(other, "back");
+
+      cache(other, "prices").evict("there");
+      cache(plain, "prices").evict("back");
+
+      await().until(() -> !has(plain, "there") && !has(other, "back"));
     }
   }
 
@@ -349,7 +391,8 @@ class CacheEvictionTest {
             .withConfiguration(
                 AutoConfigurations.of(
                     MemberlistAutoConfiguration.class,
-                    MemberlistClusterEventsAutoConfiguration.class))
+                    MemberlistClusterEventsAutoConfiguration.class,
+                    MemberlistCacheEvictionAutoConfiguration.class))
             .withPropertyValues(
                 "memberlist.auto-startup=false",
                 "memberlist.cache-eviction.enabled=true",

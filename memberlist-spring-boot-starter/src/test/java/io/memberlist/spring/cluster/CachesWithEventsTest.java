@@ -163,7 +163,6 @@ class CachesWithEventsTest {
     var all = new ArrayList<>(List.of(more));
     all.add("memberlist.name=" + name);
     all.add("memberlist.cache-eviction.enabled=true");
-    all.add("memberlist.cluster-events.reactor-hooks=false");
     return TestApplication.startWithoutWeb(
         List.of(order, Shop.class, Changes.class), all.toArray(String[]::new));
   }

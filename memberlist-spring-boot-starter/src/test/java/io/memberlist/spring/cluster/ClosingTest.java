@@ -12,6 +12,7 @@ import io.memberlist.channel.NodeWatcher;
 import io.memberlist.internal.channel.LateShutdown;
 import io.memberlist.metrics.Metric;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
@@ -80,7 +81,9 @@ class ClosingTest {
 
   private final ApplicationContextRunner withEvents =
       withoutFeatures.withConfiguration(
-          AutoConfigurations.of(MemberlistClusterEventsAutoConfiguration.class));
+          AutoConfigurations.of(
+              MemberlistClusterEventsAutoConfiguration.class,
+              MemberlistCacheEvictionAutoConfiguration.class));
 
   @AfterEach
   void end() {

@@ -7,20 +7,17 @@ import static org.awaitility.Awaitility.await;
 import io.memberlist.Delegate;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.event.MessageReceivedEvent;
-import io.memberlist.spring.internal.events.legacy.Envelope;
 import io.memberlist.spring.test.Peers;
 import io.memberlist.spring.test.TestApplication;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
@@ -216,24 +213,6 @@ class ClusterEventsTest {
     assertThat(listener(b).prices).isEmpty();
   }
 
-  @Test
-  void hostileEnvelopesAreCountedAndOtherMessagesUntouched() {
-    var a = start("a");
-    var peer = peers.join("peer", a.seed());
-    var node = peer.node("a").orElseThrow();
-    var magic = new byte[] {(byte) 0x9d, 0x4d, 0x4c, 0x45, 0x01};
-    var huge = Arrays.copyOf(magic, 10);
-    huge[5] = (byte) 0xdf; // a map of four billion fields
-    Arrays.fill(huge, 6, 10, (byte) 0xff);
-
-    peer.sendReliable(node, huge);
-    peer.sendReliable(node, Arrays.copyOf(magic, 6));
-    peer.sendReliable(node, "plain".getBytes(StandardCharsets.UTF_8));
-
-    await().until(() -> listener(a).messages.equals(List.of("plain")));
-    assertThat(count(a, Outcome.INVALID)).isEqualTo(2);
-  }
-
   @Tag("long")
   @Test
   void anEventThatIsTooLongIsRefusedWithBothSizes() {
@@ -259,16 +238,14 @@ class ClusterEventsTest {
   @Test
   void aDelegateBeanLeavesClusterEventsOn() {
     var a = start(List.of(Listener.class, OwnDelegate.class), "a");
-    var old = peers.join("old", a.seed());
-    var body = "{\"text\":\"old\"}".getBytes(StandardCharsets.UTF_8);
+    var b = start("b", "memberlist.join.seeds=" + a.seed());
+    await().until(() -> a.memberlist().numMembers() == 2);
 
-    publish(a, new TextChanged("new"));
-    old.sendReliable(
-        old.node("a").orElseThrow(),
-        new Envelope("1", "old", 0, "text-changed", "json", body, null).encode());
+    publish(a, new TextChanged("own"));
+    publish(b, new TextChanged("other"));
 
     await().until(() -> listener(a).texts.size() == 2);
-    assertThat(listener(a).texts).map(TextChanged::text).containsExactlyInAnyOrder("new", "old");
+    assertThat(listener(a).texts).map(TextChanged::text).containsExactlyInAnyOrder("own", "other");
   }
 
   @Tag("long")
@@ -283,45 +260,5 @@ class ClusterEventsTest {
     publisher.to("orders").publish(new TextChanged("for a"));
 
     await().until(() -> listener(a).texts.equals(List.of(new TextChanged("for a"))));
-  }
-
-  /** Owns the messages and hands those that are cluster events on. */
-  @SuppressWarnings("deprecation")
-  static class SharingDelegate implements Delegate {
-    private final ObjectProvider<ClusterEvents> events;
-    final List<String> others = new CopyOnWriteArrayList<>();
-
-    SharingDelegate(ObjectProvider<ClusterEvents> events) {
-      this.events = events;
-    }
-
-    @Override
-    public void notifyMsg(byte[] message) {
-      if (!events.getObject().handle(message)) {
-        others.add(new String(message, StandardCharsets.UTF_8));
-      }
-    }
-
-    @Override
-    public List<byte[]> getBroadcasts(int overhead, int limit) {
-      return events.getObject().getBroadcasts(overhead, limit);
-    }
-  }
-
-  @Tag("long")
-  @Test
-  void aDelegateBeanMayShareTheMessages() {
-    var a = start(List.of(Listener.class, SharingDelegate.class), "a");
-    var b = start("b", "memberlist.join.seeds=" + a.seed());
-    await().until(() -> a.memberlist().numMembers() == 2 && b.memberlist().numMembers() == 2);
-    var event = new PriceChanged("A-1", BigDecimal.ONE);
-
-    publish(b, event);
-    await().until(() -> listener(a).prices.equals(List.of(event)));
-    publish(a, event);
-    await().until(() -> listener(b).prices.equals(List.of(event, event)));
-
-    b.memberlist().sendReliable(b.memberlist().node("a").orElseThrow(), new byte[] {'x'});
-    await().until(() -> a.context().getBean(SharingDelegate.class).others.equals(List.of("x")));
   }
 }

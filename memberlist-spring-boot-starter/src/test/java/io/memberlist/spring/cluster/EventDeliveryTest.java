@@ -7,9 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Tags;
-import io.memberlist.broadcast.Broadcast;
-import io.memberlist.broadcast.ClusterBroadcastOptions;
-import io.memberlist.broadcast.UniqueBroadcast;
 import io.memberlist.channel.Channel;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.cluster.EventMember.Note;
@@ -25,7 +22,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -252,57 +248,5 @@ class EventDeliveryTest {
     publishing.start();
 
     assertThat(loader.join()).isSameAs(Thread.currentThread().getContextClassLoader());
-  }
-
-  /** A delegate has only one queue, so one that passed events on put its own broadcasts there. */
-  @Test
-  @SuppressWarnings("deprecation")
-  void theQueueOfADelegateThatIsWiredByHandStillCarriesItsOwnBroadcasts() {
-    var events = member("a", "orders").events;
-
-    events.broadcastQueue().queueBroadcast(new Own(new byte[] {7}));
-
-    for (int i = 0; i < ClusterBroadcastOptions.DEFAULT.retransmitMult(); i++) {
-      assertThat(events.getBroadcasts(0, 100)).containsExactly(new byte[] {7});
-    }
-    assertThat(events.getBroadcasts(0, 100)).isEmpty();
-  }
-
-  private record Own(byte[] message) implements UniqueBroadcast {
-    @Override
-    public boolean invalidates(Broadcast other) {
-      return false;
-    }
-
-    @Override
-    public void finished() {}
-  }
-
-  /** A plain Java program wires the events to its delegate, and has its node only afterwards. */
-  @Test
-  @SuppressWarnings("deprecation")
-  void anInstanceThatIsWiredByHandReceivesWithoutEverPublishing() {
-    var a = member("a", "orders");
-    var node = new AtomicReference<Memberlist>();
-    var heard = new CopyOnWriteArrayList<Object>();
-    var events =
-        new ClusterEvents(
-            node::get,
-            new ClusterEventTypes(List.of(Note.class)),
-            List.of(new RecordClusterEventCodec()),
-            ClusterBroadcastOptions.DEFAULT,
-            true,
-            heard::add,
-            null);
-    events.broadcastQueue();
-    node.set(node("b", "orders"));
-    join(node.get());
-
-    await()
-        .until(
-            () -> {
-              a.events.publish(note(1));
-              return heard.contains(note(1));
-            });
   }
 }

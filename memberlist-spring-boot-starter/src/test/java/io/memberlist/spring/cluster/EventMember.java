@@ -1,7 +1,6 @@
 package io.memberlist.spring.cluster;
 
 import io.memberlist.Memberlist;
-import io.memberlist.broadcast.ClusterBroadcastOptions;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.internal.Traces;
 import java.util.ArrayList;
@@ -33,7 +32,7 @@ final class EventMember {
             () -> node,
             () -> new ClusterEventTypes(List.of(Note.class)),
             () -> List.of(new RecordClusterEventCodec()),
-            ClusterBroadcastOptions.DEFAULT.withMaxBytes(Integer.MAX_VALUE),
+            Integer.MAX_VALUE,
             true,
             this::hear,
             traces);

@@ -4,26 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
-import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 
-/**
- * Gives each test a context without a node that shares the cache "prices", and notes what it sends.
- */
+/** Gives each test a context that shares the cache "prices", and notes what it sends. */
 abstract class EvictingContext {
 
   final List<Object> sent = new ArrayList<>();
   final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 
   void start(Class<?>... beans) {
-    ClusterEventPublisher recorder = event -> String.valueOf(sent.add(event));
-    context.registerBean(
-        CacheEvictions.class,
-        () ->
-            new CacheEvictions(
-                Set.of("prices"),
-                () -> recorder,
-                () -> context.getBeanProvider(CacheManager.class)));
+    Evictions.share(context, Set.of("prices"), sent);
     context.register(beans);
     context.refresh();
   }

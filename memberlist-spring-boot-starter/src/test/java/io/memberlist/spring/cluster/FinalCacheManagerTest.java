@@ -88,9 +88,7 @@ class FinalCacheManagerTest extends EvictingContext {
     assertThat(user.provider.getObject().getCache("prices").get("milk")).isNull();
     assertThat(user.all).hasSize(2);
     assertThat(sent)
-        .containsExactly(
-            new CacheEviction("prices", "text", "tea"),
-            new CacheEviction("prices", "text", "milk"));
+        .containsExactly(Evictions.ofText("prices", "tea"), Evictions.ofText("prices", "milk"));
     assertThat(output.getOut())
         .containsOnlyOnce("is injected by its class " + Extended.class.getName())
         .containsOnlyOnce("is injected by its class " + Own.class.getName());
@@ -138,7 +136,7 @@ class FinalCacheManagerTest extends EvictingContext {
         .allSatisfy(manager -> assertThat(manager).isSameAs(pair.second));
     assertThat(context.getBean("second", Extended.class)).isSameAs(pair.second);
     context.getBean("second", CacheManager.class).getCache("prices").evict("tea");
-    assertThat(sent).containsExactly(new CacheEviction("prices", "text", "tea"));
+    assertThat(sent).containsExactly(Evictions.ofText("prices", "tea"));
   }
 
   record Constructed(Extended manager) {}

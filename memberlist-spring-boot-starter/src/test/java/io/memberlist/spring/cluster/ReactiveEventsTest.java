@@ -2,35 +2,31 @@ package io.memberlist.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.test.ReactiveDatabase;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 
-@ExtendWith(OutputCaptureExtension.class)
 class ReactiveEventsTest {
 
-  private static final String HOOKED = "Added hooks to Reactor";
-
-  private final ApplicationContextRunner runner =
+  private final ApplicationContextRunner bare =
       new ApplicationContextRunner()
           .withConfiguration(
               AutoConfigurations.of(
@@ -41,8 +37,8 @@ class ReactiveEventsTest {
               "memberlist.bind-addr=127.0.0.1",
               "memberlist.bind-port=0",
               "memberlist.leave.propagation-delay=0")
-          .withBean(ReactiveDatabase.class)
           .withBean(Listener.class);
+  private final ApplicationContextRunner runner = bare.withBean(ReactiveDatabase.class);
 
   @ClusterEvent("reactive-note")
   record Note(String text) {}
@@ -56,50 +52,41 @@ class ReactiveEventsTest {
     }
   }
 
-  record ReactiveUser(ReactiveClusterEventPublisher publisher) {}
-
-  record PlainUser(ClusterEventPublisher publisher) {}
-
-  record LateUser(ObjectProvider<ClusterEventPublisher> publisher) {}
-
   @Test
-  void listenersEvictionsAndTheReactivePublisherNeedNoHooks(CapturedOutput output) {
-    runner
-        .withBean(ReactiveUser.class)
-        .withBean(CacheManager.class, () -> new ConcurrentMapCacheManager("prices"))
-        .withPropertyValues(
-            "memberlist.cache-eviction.enabled=true", "memberlist.cache-eviction.caches=prices")
-        .run(
-            context -> {
-              context.getBean(CacheManager.class).getCache("prices").evict("A-1");
-              context.getBean(ReactiveUser.class).publisher().publish(new Note("a")).block();
-              assertThat(output).doesNotContain(HOOKED);
-            });
+  void thePlainPublisherRefusesPipelinesOnlyIfTheyMayBeInATransaction() {
+    var operator = TransactionalOperator.create(new ReactiveDatabase());
+    bare.run(context -> assertThat(plainly(context).block()).isNotBlank());
+    for (var reactive :
+        List.of(runner, bare.withBean(TransactionalOperator.class, () -> operator))) {
+      reactive.run(
+          context ->
+              assertThatIllegalStateException()
+                  .isThrownBy(plainly(context)::block)
+                  .withMessageContaining("ReactiveClusterEventPublisher"));
+    }
+  }
+
+  private static Mono<String> plainly(ApplicationContext context) {
+    return Mono.just(new Note("plain")).map(context.getBean(ClusterEventPublisher.class)::publish);
   }
 
   @Test
-  void aBeanThatObtainsThePlainPublisherGetsHooksAndOneLine(CapturedOutput output) {
-    runner
-        .withBean(LateUser.class)
-        .run(
-            context -> {
-              assertThat(output).contains(HOOKED);
-              context.getBean(LateUser.class).publisher().getObject().publish(new Note("a"));
-              assertThat(output).containsOnlyOnce(HOOKED);
-            });
-  }
+  void sharedCachesNeedTheManagerOfAnOperatorAsABean() {
+    var operator = TransactionalOperator.create(new ReactiveDatabase());
+    var caching =
+        bare.withConfiguration(
+                AutoConfigurations.of(MemberlistCacheEvictionAutoConfiguration.class))
+            .withBean("orders", TransactionalOperator.class, () -> operator)
+            .withBean(CacheManager.class, () -> new ConcurrentMapCacheManager("prices"));
+    var sharing = caching.withPropertyValues("memberlist.cache-eviction.enabled=true");
 
-  @Test
-  void thePropertyForcesTheHooksOffOrOn(CapturedOutput output) {
-    runner
-        .withBean(PlainUser.class)
-        .withPropertyValues("memberlist.cluster-events.reactor-hooks=false")
-        .run(context -> context.getBean(PlainUser.class).publisher().publish(new Note("a")));
-    assertThat(output).doesNotContain(HOOKED);
-
-    runner
-        .withPropertyValues("memberlist.cluster-events.reactor-hooks=true")
-        .run(context -> assertThat(output).contains(HOOKED));
+    caching.run(context -> assertThat(context).hasNotFailed());
+    sharing.withBean(ReactiveDatabase.class).run(context -> assertThat(context).hasNotFailed());
+    sharing.run(
+        context ->
+            assertThat(context)
+                .getFailure()
+                .hasMessageContainingAll("'orders'", "Make its ReactiveTransactionManager a bean"));
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.memberlist.spring.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.spring.internal.events.EventMessage;
-import io.memberlist.spring.internal.events.legacy.Envelope;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -11,17 +10,14 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * Cluster events as releases 09d45f0a and 549a08fa wrote them. Old and new members exchange them
- * during an upgrade, so a new format adds a sample and changes none.
+ * Cluster events as 3e6c22ad writes them. Members exchange them during an upgrade, so a new format
+ * adds a sample and changes none.
  */
 class ReleasedBytesTest {
 
   private static final HexFormat HEX = HexFormat.of();
   private static final UUID ID = new UUID(1, 2);
   private static final byte[] BODY = {3, 4};
-  private static final Envelope ENVELOPE =
-      new Envelope(
-          ID.toString(), "größe-1", 1_700_000_000_000L, "placed", "json", BODY, new byte[] {5});
 
   enum State {
     OPEN
@@ -54,29 +50,6 @@ class ReleasedBytesTest {
   }
 
   @Test
-  void anEnvelopeForMembersWithoutChannels() {
-    var hex =
-        "9d4d4c450187a26964d92430303030303030302d303030302d303030312d303030302d3030303030"
-            + "30303030303032a66f726967696ea96772c3b6c39f652d31a26174cf0000018bcfe56800a46e616d"
-            + "65a6706c61636564a5636f646563a46a736f6ea4626f6479c4020304a6636f6d6d6f6ec40105";
-
-    assertThat(HEX.formatHex(ENVELOPE.encode())).isEqualTo(hex);
-    assertEnvelope(HEX.parseHex(hex), false);
-  }
-
-  @Test
-  void aPaddedCopyOfAnEnvelope() {
-    var hex =
-        "9d4d4c450188a4636f7079c5000e0000000000000000000000000000a26964d92430303030303030"
-            + "302d303030302d303030312d303030302d303030303030303030303032a66f726967696ea96772c3"
-            + "b6c39f652d31a26174cf0000018bcfe56800a46e616d65a6706c61636564a5636f646563a46a736f"
-            + "6ea4626f6479c4020304a6636f6d6d6f6ec40105";
-
-    assertThat(HEX.formatHex(ENVELOPE.encodeCopy(140))).isEqualTo(hex);
-    assertEnvelope(HEX.parseHex(hex), true);
-  }
-
-  @Test
   void theBodyOfARecord() {
     var hex =
         "86a26964a76772c3b6c39f65a5636f756e74cd012ca470616964c3a57374617465a44f50454ea569"
@@ -86,12 +59,6 @@ class ReleasedBytesTest {
 
     assertThat(HEX.formatHex(codec.write(event))).isEqualTo(hex);
     assertThat(codec.read(HEX.parseHex(hex), Placed.class)).isEqualTo(event);
-  }
-
-  private static void assertEnvelope(byte[] bytes, boolean copy) {
-    assertThat(Envelope.isOne(bytes)).isTrue();
-    assertThat(Envelope.isCopy(bytes)).isEqualTo(copy);
-    assertThat(Envelope.decode(bytes)).usingRecursiveComparison().isEqualTo(ENVELOPE);
   }
 
   private static void assertReleased(EventMessage event, String hex) {

@@ -3,29 +3,27 @@ package io.memberlist.spring.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.internal.events.EventChannel;
 import io.memberlist.spring.internal.events.EventMessage;
 import io.memberlist.spring.internal.events.EventWriter;
-import io.memberlist.spring.internal.events.legacy.Envelope;
 import io.memberlist.spring.test.ReactiveDatabase;
 import io.memberlist.spring.test.SharedEvent;
-import jakarta.annotation.PostConstruct;
 import java.io.IOException;
 import java.net.URL;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
@@ -40,16 +38,13 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
-import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.json.JsonMapper;
 
 /** What one service publishes, as it goes out of its node, and what another makes of it. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -162,7 +157,15 @@ class ServicesTest {
         Integer.MAX_VALUE);
   }
 
-  /** What a service writes, in the envelope that {@code handle} delivers on the calling thread. */
+  /** Delivers messages of the member "a" on the calling thread. */
+  private static void receive(AssertableApplicationContext context, List<byte[]> messages) {
+    var parts = (EventChannel.Parts) ReflectionTestUtils.getField(events(context), "parts");
+    for (var bytes : messages) {
+      ReflectionTestUtils.invokeMethod(parts.reader(), "receive", "a", EventMessage.decode(bytes));
+    }
+  }
+
+  /** What a service writes. */
   private List<byte[]> published(Object event, String... properties) {
     var messages = new ArrayList<byte[]>();
     runner
@@ -172,7 +175,7 @@ class ServicesTest {
               var writer = writer(context);
               writer.write(event, EventMessage.ALL); // the first of a type takes another path
               var bytes = writer.write(event, EventMessage.ALL).encode();
-              messages.add(EventMessage.decode(bytes).toEnvelope("a").encode());
+              messages.add(bytes);
             });
     return messages;
   }
@@ -185,7 +188,7 @@ class ServicesTest {
         .withUserConfiguration(Here.class, listener)
         .run(
             context -> {
-              messages.forEach(events(context)::handle);
+              receive(context, messages);
               heard.addAll(context.getBean(listener).heard);
             });
     return heard;
@@ -201,37 +204,6 @@ class ServicesTest {
                 Typed.class,
                 "spring.jackson.deserialization.fail-on-unknown-properties=true"))
         .containsExactly(SOLD);
-  }
-
-  /** Until a rolling upgrade is over, some instances know only the mapper of their application. */
-  @Test
-  void instancesOfTheVersionBeforeReadAndWriteAsTheirApplicationDoes() {
-    var before =
-        JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE).build();
-
-    var read = Envelope.decode(published(SOLD, SNAKE).get(0));
-    assertThat(read.codec()).isEqualTo("json");
-    assertThat(before.readValue(read.body(), ArticleSold.class)).isEqualTo(SOLD);
-
-    var body = before.writeValueAsBytes(SOLD);
-    var written = new Envelope("1", "old", 0, "article-sold", "json", body, null).encode();
-    assertThat(heard(List.of(written), Typed.class, SNAKE)).containsExactly(SOLD);
-    assertThat(heard(List.of(written.clone()), Typed.class, SNAKE)).containsExactly(SOLD);
-  }
-
-  /** Nodes of released versions read and write the same bytes. */
-  @Test
-  void anEventTravelsInAMapThatHasOnlyWhatIsThere() {
-    var head = "9d4d4c4501" + "86" + "a26964a131" + "a66f726967696ea161" + "a2617402";
-    var event = "a46e616d65a16e" + "a5636f646563a46a736f6e" + "a4626f6479c40107";
-    var body = new byte[] {7};
-
-    assertThat(new Envelope("1", "a", 2, "n", "json", body, null).encode())
-        .asHexString()
-        .isEqualToIgnoringCase(head + event);
-    assertThat(new Envelope("1", "a", 2, "n", "json", body, new byte[0]).encode())
-        .asHexString()
-        .isEqualToIgnoringCase(head.replace("0186", "0187") + event + "a6636f6d6d6f6ec400");
   }
 
   @ParameterizedTest
@@ -255,7 +227,7 @@ class ServicesTest {
         .withUserConfiguration(Lambda.class)
         .run(
             context -> {
-              messages.forEach(events(context)::handle);
+              receive(context, messages);
               assertThat(context.getBean(Lambda.class).heard).containsExactly(SOLD);
             });
   }
@@ -269,7 +241,7 @@ class ServicesTest {
         .withInitializer(context -> context.addApplicationListener(heard::add))
         .run(
             context -> {
-              messages.forEach(events(context)::handle);
+              receive(context, messages);
               assertThat(heard)
                   .anyMatch(
                       e ->
@@ -286,8 +258,12 @@ class ServicesTest {
 
   @Test
   void whatNobodyHearsOrCanReadIsSaidOnceATypeWithARemedy(CapturedOutput output) {
-    var unreadable = new Envelope("1", "go", 0, "article-sold", "cbor", new byte[] {1}, null);
-    var another = new Envelope("2", "go", 0, "article-sold", "cbor", new byte[] {2}, null);
+    var unreadable =
+        new EventMessage(
+            new UUID(0, 1), 0, EventMessage.ALL, "article-sold", "cbor", new byte[] {1}, null);
+    var another =
+        new EventMessage(
+            new UUID(0, 2), 0, EventMessage.ALL, "article-sold", "cbor", new byte[] {2}, null);
     var unheard = new ArrayList<>(published(new SharedEvent("one")));
     unheard.addAll(published(new SharedEvent("two")));
 
@@ -298,7 +274,7 @@ class ServicesTest {
         .singleElement()
         .asString()
         .contains("Ignoring", "@ClusterEvent(\"shared-event\")", "@EventListener");
-    assertThat(output.toString().lines().filter(line -> line.contains("'article-sold' from go")))
+    assertThat(output.toString().lines().filter(line -> line.contains("'article-sold' from a")))
         .singleElement()
         .asString()
         .contains("WARN", "codec 'cbor' is not available");
@@ -335,91 +311,23 @@ class ServicesTest {
     }
 
     @Transactional
-    public Mono<Void> sell(Mono<Void> outcome) {
+    public Mono<Void> sell() {
       publisher.publish(SOLD);
-      return ReactiveDatabase.query().doOnSuccess(nothing -> publisher.publish(SOLD)).then(outcome);
+      return ReactiveDatabase.query().then();
     }
   }
 
   @Test
-  void aReactiveTransactionSendsOnlyIfItCommits() {
+  void aReactiveTransactionalMethodIsRefusedThePlainPublisher() {
     runner
         .withBean(ReactiveDatabase.class)
         .withUserConfiguration(Sales.class)
         .run(
             context -> {
-              var sales = context.getBean(Sales.class);
-              sales.sell(Mono.error(new ArithmeticException())).onErrorComplete().block();
+              assertThatThrownBy(context.getBean(Sales.class).sell()::block)
+                  .hasMessageContaining("ReactiveClusterEventPublisher");
               assertThat(sent(context)).isZero();
-              sales.sell(Mono.empty()).block();
-              assertThat(sent(context)).isEqualTo(2);
             });
-  }
-
-  interface Sale {
-    Mono<?> get();
-  }
-
-  static class ByConstructor implements Sale {
-    private final Mono<?> sale;
-
-    ByConstructor(ClusterEventPublisher publisher) {
-      sale = Mono.just(SOLD).publishOn(Schedulers.single()).map(publisher::publish);
-    }
-
-    @Override
-    public Mono<?> get() {
-      return sale;
-    }
-  }
-
-  static class ByField implements Sale {
-    @Autowired ClusterEventPublisher publisher;
-    private Sale sale;
-
-    @PostConstruct
-    void build() {
-      sale = new ByConstructor(publisher);
-    }
-
-    @Override
-    public Mono<?> get() {
-      return sale.get();
-    }
-  }
-
-  static class ByMethod {
-    @Bean
-    Sale sale(Memberlist createdFirst, ClusterEventPublisher publisher) {
-      return new ByConstructor(publisher);
-    }
-  }
-
-  @ParameterizedTest
-  @ValueSource(classes = {ByConstructor.class, ByField.class, ByMethod.class})
-  void aPipelineThatIsBuiltAtTheStartSendsOnlyIfItCommits(Class<?> user) {
-    var database = new ReactiveDatabase();
-    var transaction = TransactionalOperator.create(database);
-    runner
-        .withBean(ReactiveDatabase.class, () -> database)
-        .withUserConfiguration(user)
-        .run(
-            context -> {
-              var sale = context.getBean(Sale.class).get();
-              var body = Mono.just(1).hide().flatMap(one -> sale);
-              var failing = body.then(Mono.error(new ArithmeticException()));
-              transaction.transactional(failing).onErrorComplete().block();
-              assertThat(sent(context)).isZero();
-              transaction.transactional(body).block();
-              assertThat(sent(context)).isOne();
-            });
-  }
-
-  /** Otherwise every reactive application would pay for the hooks in Reactor. */
-  @Test
-  void noBeanOfTheStarterCountsAsAUserOfThePublisher() {
-    runner.run(
-        context -> assertThat(PublisherUsers.areDeclaredIn(context.getBeanFactory())).isFalse());
   }
 
   @Test
@@ -501,7 +409,7 @@ class ServicesTest {
         .withUserConfiguration(Here.class, Typed.class)
         .run(
             context -> {
-              unheard.forEach(events(context)::handle);
+              receive(context, unheard);
               assertThat(loader.packages).doesNotContain(here);
 
               assertThat(context.getBean(ClusterEventTypes.class).all()).contains(SOLD.getClass());

@@ -7,9 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cloud.MemberlistCloudAutoConfiguration;
-import io.memberlist.spring.autoconfigure.cloud.MemberlistDiscoveryClientAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cloud.MemberlistInstancesAutoConfiguration;
-import io.memberlist.spring.autoconfigure.cloud.MemberlistLoadBalancerAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.cluster.EventMember.Note;
@@ -139,8 +137,6 @@ class StartAndStopTest {
     CALL_BY_NAME(
         MemberlistCloudAutoConfiguration.class,
         MemberlistInstancesAutoConfiguration.class,
-        MemberlistDiscoveryClientAutoConfiguration.class,
-        MemberlistLoadBalancerAutoConfiguration.class,
         LoadBalancerAutoConfiguration.class,
         BlockingLoadBalancerClientAutoConfiguration.class) {
       @Override

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 import static org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME;
 
+import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.internal.cache.UnsharedCaches;
 import io.memberlist.spring.internal.status.CacheStatus;
@@ -49,7 +50,8 @@ class WhichCachesTest {
           .withConfiguration(
               AutoConfigurations.of(
                   MemberlistAutoConfiguration.class,
-                  MemberlistClusterEventsAutoConfiguration.class))
+                  MemberlistClusterEventsAutoConfiguration.class,
+                  MemberlistCacheEvictionAutoConfiguration.class))
           .withPropertyValues("memberlist.auto-startup=false");
 
   @Configuration(proxyBeanMethods = false)
@@ -172,9 +174,7 @@ class WhichCachesTest {
               local.put("tea", 1);
               remote.put("tea", 1);
 
-              ReceivedClusterEvent<CacheEviction> received = mock();
-              when(received.getEvent()).thenReturn(new CacheEviction("prices", null, null));
-              context.getBean(CacheEvictions.class).on(received);
+              Evictions.receive(context, new Eviction("prices", null));
 
               assertThat(local.get("tea")).isNull();
               assertThat(remote.get("tea")).isNotNull();

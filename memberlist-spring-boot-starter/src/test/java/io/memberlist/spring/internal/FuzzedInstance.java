@@ -203,7 +203,6 @@ final class FuzzedInstance implements AutoCloseable {
 
     /** Jazzer reports any connection as a finding, and the virtual network has no threads. */
     @Bean
-    @SuppressWarnings("deprecation")
     TransportFactory network() {
       return new io.memberlist.transport.MockNetwork().factory();
     }

@@ -11,8 +11,8 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 /**
- * The headers of a trace as release 549a08fa wrote them, for events and requests. Old and new
- * members exchange them during an upgrade, so a new format adds a sample and changes none.
+ * The headers of a trace as 3e6c22ad writes them, for events and requests. Members exchange them
+ * during an upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 

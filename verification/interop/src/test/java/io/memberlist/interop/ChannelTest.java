@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.Node;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Refusal;
-import io.memberlist.internal.channel.Fingerprint;
 import io.memberlist.interop.ClusterNode.Side;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -59,18 +57,11 @@ class ChannelTest {
     assertThat(refusals).containsOnly(expected);
   }
 
-  private static boolean isGoProgram(JavaNode node, String member) throws IOException {
-    try (var channel = node.memberlist().channel("c", (sender, message) -> {})) {
-      return Fingerprint.of(channel).isGoProgram(node.memberlist().node(member).orElseThrow());
-    }
-  }
-
-  private void assertUntouched(ClusterNode other, boolean go, Refusal expected) throws IOException {
+  private void assertUntouched(ClusterNode other, Refusal expected) {
     for (var blocked : List.of(Side.TCP_OUT, Side.UDP_OUT)) {
       var node = cluster.startJava(NodeSpec.named("ours-" + blocked).faults());
       node.join(other);
       assertRefused(node, blocked, expected);
-      assertThat(isGoProgram(node, other.name())).isEqualTo(go);
       node.send(true, other.name(), new byte[] {(byte) blocked.ordinal()});
       Await.until(
           "the marker", () -> other.hasMessage(Blob.of(new byte[] {(byte) blocked.ordinal()})));
@@ -85,23 +76,13 @@ class ChannelTest {
 
   @ParameterizedTest
   @EnumSource(names = {"GO_0_5_0", "GO_0_5_4", "GO_0_7_0"})
-  void aGoProgram(Kind kind) throws IOException {
-    assertUntouched(cluster.start(kind, NodeSpec.named("go")), true, Refusal.NO_CHANNELS);
+  void aGoProgram(Kind kind) {
+    assertUntouched(cluster.start(kind, NodeSpec.named("go")), Refusal.NO_CHANNELS);
   }
 
   @Test
-  void theRelease() throws IOException {
-    assertUntouched(cluster.startReleased(NodeSpec.named("released")), false, Refusal.NOT_OPEN);
-  }
-
-  @Test
-  void aGoProgramIsRecognisedWithAKeyAndALabel() throws IOException {
-    var key = "00".repeat(16);
-    var go = cluster.start(Kind.GO_0_7_0, NodeSpec.named("go").key(key).label("shop"));
-    var node = cluster.startJava(NodeSpec.named("ours").key(key).label("shop"));
-    node.join(go);
-
-    assertThat(isGoProgram(node, "go")).isTrue();
+  void theRelease() {
+    assertUntouched(cluster.startReleased(NodeSpec.named("released")), Refusal.NOT_OPEN);
   }
 
   @Test

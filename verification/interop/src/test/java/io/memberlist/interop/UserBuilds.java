@@ -25,7 +25,6 @@ final class UserBuilds {
           "test",
           "cluster",
           "spring-boot3",
-          "spring-boot-reactor",
           "spring-boot-ui",
           "spring-boot-starter",
           "spring-boot-starter-test");

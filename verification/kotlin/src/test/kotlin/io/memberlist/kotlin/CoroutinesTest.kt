@@ -2,6 +2,7 @@ package io.memberlist.kotlin
 
 import io.memberlist.Memberlist
 import io.memberlist.spring.cluster.ClusterEvent
+import io.memberlist.spring.cluster.ClusterEventPublisher
 import io.memberlist.spring.cluster.ReactiveClusterEventPublisher
 import io.memberlist.spring.cluster.RunOnCoordinator
 import io.r2dbc.h2.H2ConnectionFactory
@@ -20,12 +21,9 @@ import org.awaitility.Awaitility.await
 import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.assertThrows
-import org.junit.jupiter.api.extension.ExtendWith
 import org.springframework.beans.factory.getBean
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration
 import org.springframework.boot.builder.SpringApplicationBuilder
-import org.springframework.boot.test.system.CapturedOutput
-import org.springframework.boot.test.system.OutputCaptureExtension
 import org.springframework.context.ConfigurableApplicationContext
 import org.springframework.context.annotation.Bean
 import org.springframework.context.annotation.Configuration
@@ -38,6 +36,7 @@ import org.springframework.r2dbc.core.flow
 import org.springframework.scheduling.annotation.EnableScheduling
 import org.springframework.scheduling.annotation.Scheduled
 import org.springframework.transaction.annotation.EnableTransactionManagement
+import org.springframework.transaction.annotation.Propagation
 import org.springframework.transaction.annotation.Transactional
 import org.springframework.transaction.reactive.TransactionalOperator
 import org.springframework.transaction.reactive.executeAndAwait
@@ -55,6 +54,9 @@ open class Orders(
     withContext(Dispatchers.IO) { publisher.publish(OrderPlaced(item)).awaitSingle() }
     afterwards()
   }
+
+  @Transactional(propagation = Propagation.NESTED)
+  open suspend fun nested(body: suspend () -> Unit) = body()
 }
 
 class Observations {
@@ -97,11 +99,10 @@ class Shop {
 
 /** Two instances of an application that the Kotlin compiler has built. */
 @Tag("long")
-@ExtendWith(OutputCaptureExtension::class)
 class CoroutinesTest {
 
   @Test
-  fun aSuspendingJobRunsOnTheCoordinatorAndACoroutinePublishesAfterItsCommit(log: CapturedOutput) {
+  fun aSuspendingJobRunsOnTheCoordinatorAndACoroutinePublishesAfterItsCommit() {
     start("first", "memberlist.coordinator.settle-time=0").use { first ->
       val atFirst = first.getBean<Observations>()
       eventually { atFirst.billed.get() > 0 }
@@ -126,7 +127,6 @@ class CoroutinesTest {
         eventually { atSecond.billed.get() > 0 }
       }
     }
-    assertThat(log).doesNotContain("Added hooks to Reactor")
   }
 
   /** Returns the items that the database holds afterwards. */
@@ -142,9 +142,27 @@ class CoroutinesTest {
       orders.place("joined and undone")
       it.setRollbackOnly()
     }
+    val plain = instance.getBean<ClusterEventPublisher>()
+    for (dispatcher in listOf(Dispatchers.Unconfined, Dispatchers.IO)) {
+      val refusal =
+          assertThrows<IllegalStateException> {
+            orders.place("refused") {
+              withContext(dispatcher) { plain.publish(OrderPlaced("plain")) }
+            }
+          }
+      assertThat(refusal).hasMessageContaining("ReactiveClusterEventPublisher")
+    }
     // A subscription of one's own has no transaction, so its event overtakes the held one.
     orders.place("kept") { publisher.publish(OrderPlaced("outside")).subscribe() }
-    transaction.executeAndAwait { orders.place("last") }
+    transaction.executeAndAwait {
+      assertThrows<ArithmeticException> {
+        orders.nested {
+          orders.place("nested and undone")
+          throw ArithmeticException()
+        }
+      }
+      orders.place("last")
+    }
 
     return database.sql("select item from orders").map { row -> "${row[0]}" }.flow().toList()
   }

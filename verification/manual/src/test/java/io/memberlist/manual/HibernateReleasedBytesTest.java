@@ -29,8 +29,8 @@ import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 
 /**
- * The evictions of Hibernate's cache as releases 549a08fa and b640d371 wrote them. Old and new
- * members exchange them during an upgrade, so a new format adds a sample and changes none.
+ * The evictions of Hibernate's cache as 3e6c22ad writes them. Members exchange them during an
+ * upgrade, so a new format adds a sample and changes none.
  */
 @Tag("long")
 class HibernateReleasedBytesTest {

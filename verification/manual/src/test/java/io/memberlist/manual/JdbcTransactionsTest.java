@@ -11,6 +11,7 @@ import static org.springframework.transaction.support.AbstractPlatformTransactio
 import static org.springframework.transaction.support.AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER;
 import static org.springframework.transaction.support.AbstractPlatformTransactionManager.SYNCHRONIZATION_ON_ACTUAL_TRANSACTION;
 
+import io.memberlist.spring.internal.transaction.TransactionManagers;
 import io.memberlist.spring.internal.transaction.Transactions;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +65,7 @@ class JdbcTransactionsTest {
     manager.setTransactionSynchronization(synchronization);
     var beans = new DefaultListableBeanFactory();
     beans.registerSingleton("manager", manager);
-    new Transactions().watch(beans, () -> true);
+    new TransactionManagers().watch(beans);
   }
 
   private void change(String name) {

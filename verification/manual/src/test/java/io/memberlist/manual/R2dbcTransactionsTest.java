@@ -2,89 +2,95 @@ package io.memberlist.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NESTED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NOT_SUPPORTED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
 
-import io.memberlist.spring.internal.transaction.Transactions;
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
+import io.memberlist.spring.cluster.ClusterEvent;
+import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.cluster.ReactiveClusterEventPublisher;
 import io.r2dbc.h2.CloseableConnectionFactory;
+import io.r2dbc.h2.H2Connection;
 import io.r2dbc.h2.H2ConnectionFactory;
-import io.reactivex.rxjava3.core.Flowable;
-import java.lang.reflect.Method;
+import io.r2dbc.spi.Wrapped;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
-import kotlin.Unit;
-import kotlin.coroutines.Continuation;
-import kotlin.coroutines.CoroutineContext;
-import kotlin.coroutines.EmptyCoroutineContext;
-import kotlinx.coroutines.BuildersKt;
-import kotlinx.coroutines.CoroutineStart;
-import kotlinx.coroutines.Dispatchers;
-import kotlinx.coroutines.GlobalScope;
-import kotlinx.coroutines.reactor.FluxKt;
-import kotlinx.coroutines.reactor.MonoKt;
-import kotlinx.coroutines.reactor.ReactorFlowKt;
-import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.aop.framework.Advised;
-import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
-import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.r2dbc.core.DatabaseClient;
-import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
-import org.springframework.transaction.reactive.TransactionalOperatorExtensionsKt;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
-import org.springframework.util.ClassUtils;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 
-/** The section on transactions, with a real reactive driver and a manager that is no bean. */
+/** With a real reactive driver, an event is sent exactly if its change is stored. */
 class R2dbcTransactionsTest {
 
-  private final List<String> sent = new CopyOnWriteArrayList<>();
+  private static final String END = "end";
+
+  @ClusterEvent("r2dbc-changed")
+  record Changed(String name) {}
+
+  static class Ears {
+    final List<String> heard = new CopyOnWriteArrayList<>();
+
+    @EventListener
+    void on(Changed event) {
+      heard.add(event.name());
+    }
+  }
+
   private final CloseableConnectionFactory database =
       H2ConnectionFactory.inMemory(UUID.randomUUID().toString());
-  private final DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
   private final Manager manager = new Manager();
-  private final Transactions transactions = new Transactions();
   private final DatabaseClient client = DatabaseClient.create(database);
+  private final AnnotationConfigApplicationContext context =
+      new AnnotationConfigApplicationContext();
+  private ReactiveClusterEventPublisher publisher;
+  private ClusterEventPublisher plain;
 
   @BeforeEach
-  void watch() {
-    transactions.watch(beans, () -> true);
+  void start() {
+    TestPropertyValues.of(
+            "memberlist.bind-addr=127.0.0.1",
+            "memberlist.bind-port=0",
+            "memberlist.leave.propagation-delay=0")
+        .applyTo(context);
+    context.registerBean(Manager.class, () -> manager);
+    context.register(
+        Ears.class,
+        MemberlistAutoConfiguration.class,
+        MemberlistClusterEventsAutoConfiguration.class);
+    context.refresh();
+    publisher = context.getBean(ReactiveClusterEventPublisher.class);
+    plain = context.getBean(ClusterEventPublisher.class);
     client.sql("create table changes (name varchar)").then().block();
   }
 
   @AfterEach
   void close() {
-    transactions.close();
+    context.close();
     database.close().block();
-  }
-
-  private void send(String name) {
-    Transactions.afterCommit(() -> sent.add(name), () -> sent.add("doubt about " + name), () -> {});
   }
 
   private Mono<Void> change(String name) {
@@ -92,24 +98,33 @@ class R2dbcTransactionsTest {
         .sql("insert into changes values (:name)")
         .bind("name", name)
         .then()
-        .doOnSuccess(nothing -> send(name));
+        .then(publisher.publish(new Changed(name)))
+        .then();
   }
 
-  private Mono<Void> eviction() {
-    return Mono.fromRunnable(() -> Transactions.evictUnlessRolledBack(() -> sent.add("eviction")));
+  private TransactionalOperator operator(int propagation) {
+    return TransactionalOperator.create(manager, new DefaultTransactionDefinition(propagation));
   }
 
   private Mono<Void> transaction(int propagation, boolean commit, Mono<?> body) {
-    return TransactionalOperator.create(manager, new DefaultTransactionDefinition(propagation))
+    return operator(propagation)
         .transactional(
             body.then(commit ? Mono.<Void>empty() : Mono.error(new ArithmeticException())))
         .onErrorComplete(ArithmeticException.class);
   }
 
+  /** Returns all that was sent so far. Events keep their order, so a last one marks the end. */
+  private List<String> sent() {
+    var heard = context.getBean(Ears.class).heard;
+    plain.publish(new Changed(END));
+    await().pollInterval(Duration.ofMillis(5)).until(() -> heard.remove(END));
+    return heard;
+  }
+
   private void assertSentAndStored(String... names) {
     var stored = client.sql("select name from changes").map(row -> row.get(0, String.class)).all();
     assertThat(stored.collectList().block()).containsExactlyInAnyOrder(names);
-    assertThat(sent).containsExactly(names);
+    assertThat(sent()).containsExactly(names);
   }
 
   @Test
@@ -129,6 +144,42 @@ class R2dbcTransactionsTest {
     assertSentAndStored("own", "beside", "own", "beside", "outer", "nested");
   }
 
+  @Test
+  void aNestedRollbackUndoesWhatWasNestedInItAndNothingElse() {
+    var inner =
+        change("undone")
+            .then(transaction(PROPAGATION_NESTED, true, change("committed, then undone")))
+            .then(transaction(PROPAGATION_REQUIRES_NEW, true, change("own")));
+    var middle = change("middle").then(transaction(PROPAGATION_NESTED, false, inner));
+    var body =
+        change("first").then(transaction(PROPAGATION_NESTED, true, middle)).then(change("last"));
+
+    transaction(PROPAGATION_REQUIRED, true, body).block();
+
+    assertSentAndStored("own", "first", "middle", "last");
+  }
+
+  @Test
+  void aNestedTransactionThatIsMarkedOrCancelledSendsNothing() {
+    var nested = operator(PROPAGATION_NESTED);
+    var marked = nested.execute(it -> change("marked").doOnSuccess(done -> it.setRollbackOnly()));
+    var endless = change("cancelled").thenReturn(1).concatWith(Mono.never());
+    var body = marked.thenMany(nested.transactional(endless).take(1)).then(change("outer"));
+
+    transaction(PROPAGATION_REQUIRED, true, body).block();
+
+    assertSentAndStored("outer");
+  }
+
+  @Test
+  void theDriversConnectionCanBeUnwrapped() {
+    var own =
+        client.inConnection(it -> Mono.just(((Wrapped<?>) ((Wrapped<?>) it).unwrap()).unwrap()));
+
+    assertThat(operator(PROPAGATION_REQUIRED).transactional(own).block())
+        .isInstanceOf(H2Connection.class);
+  }
+
   private static Mono<Void> afterCommit(Mono<Void> callback) {
     var synchronization =
         new TransactionSynchronization() {
@@ -144,174 +195,60 @@ class R2dbcTransactionsTest {
 
   @Test
   void aCallbackThatFailsAfterTheCommitLosesNothing() {
-    var failing = afterCommit(Mono.error(new IllegalStateException()));
-    var body = failing.then(change("event")).then(eviction());
+    var body = afterCommit(Mono.error(new IllegalStateException())).then(change("event"));
 
     assertThatThrownBy(transaction(PROPAGATION_REQUIRED, true, body)::block)
         .isInstanceOf(IllegalStateException.class);
 
-    assertThat(sent).containsExactly("event", "eviction");
-  }
-
-  @Test
-  void aTransactionThatJoinsACommittedOneIsNeverCommitted() {
-    var joining = afterCommit(transaction(PROPAGATION_REQUIRED, true, change("joined")));
-
-    transaction(PROPAGATION_REQUIRED, true, change("first").then(joining)).block();
-
-    assertThat(sent).containsExactly("first", "doubt about joined");
+    assertSentAndStored("event");
   }
 
   @Test
   void whatACallbackPublishesAfterTheCommitKeepsItsOrder() {
-    var own = afterCommit(transaction(PROPAGATION_REQUIRES_NEW, true, change("its own")));
     var callback =
-        Mono.fromRunnable(() -> send("direct"))
-            .then(transaction(PROPAGATION_REQUIRES_NEW, true, change("own").then(own)))
+        transaction(PROPAGATION_REQUIRES_NEW, true, change("own"))
             .then(transaction(PROPAGATION_REQUIRES_NEW, false, change("undone")))
-            .then(transaction(PROPAGATION_NOT_SUPPORTED, true, change("beside")))
-            .doOnSuccess(nothing -> send("last"));
+            .then(transaction(PROPAGATION_NOT_SUPPORTED, true, change("beside")));
     var body = afterCommit(callback).then(change("first"));
 
     transaction(PROPAGATION_REQUIRED, true, body).then(change("outside")).block();
 
-    assertThat(sent)
-        .containsExactly("first", "direct", "own", "its own", "beside", "last", "outside");
-  }
-
-  /** RxJava drops Reactor's context, so Spring's transaction does not reach its statements. */
-  @Test
-  void whatRxJavaStoresDespiteARollbackIsSent() {
-    var body =
-        change("undone")
-            .thenMany(Flowable.fromPublisher(change("at once")))
-            .thenMany(Flowable.timer(1, TimeUnit.MILLISECONDS).concatMap(tick -> change("later")))
-            .then();
-
-    transaction(PROPAGATION_REQUIRED, false, body).block();
-
-    assertSentAndStored("at once", "later");
+    assertSentAndStored("first", "own", "beside", "outside");
   }
 
   @Test
   void noChangeOfThreadLeavesTheTransaction() {
-    var moment = Duration.ofMillis(1);
     var body =
-        Mono.delay(moment)
-            .doOnNext(tick -> send("delay"))
-            .delayElement(moment)
-            .map(tick -> tick + 1)
-            .doOnNext(tick -> send("delayElement"))
+        Mono.delay(Duration.ofMillis(1))
+            .then(change("delay"))
             .then(Mono.fromFuture(() -> CompletableFuture.supplyAsync(() -> 1)))
-            .doOnNext(one -> send("future"))
-            .publishOn(Schedulers.boundedElastic())
-            .doOnNext(one -> send("publishOn"))
-            .then(Mono.never().timeout(moment).doOnError(late -> send("timeout")).onErrorComplete())
-            .thenMany(
-                Flux.merge(Flux.range(0, 2), Flux.range(2, 2))
-                    .filter(row -> row == 3)
-                    .doOnNext(row -> send("on request"))
-                    .subscribeOn(Schedulers.single())
-                    .publishOn(Schedulers.parallel(), 1))
-            .then();
+            .then(change("future"))
+            .then(change("subscribeOn").subscribeOn(Schedulers.boundedElastic()));
 
     transaction(PROPAGATION_REQUIRED, false, body).block();
-    assertThat(sent).isEmpty();
+    assertSentAndStored();
     transaction(PROPAGATION_REQUIRED, true, body).block();
 
-    assertThat(sent)
-        .containsExactly("delay", "delayElement", "future", "publishOn", "timeout", "on request");
+    assertSentAndStored("delay", "future", "subscribeOn");
   }
 
   @Test
   void aCancelledTransactionSendsNothing() {
-    var body = change("cancelled").then(eviction()).then(Mono.never());
-
-    transaction(PROPAGATION_REQUIRED, true, body).subscribe().dispose();
+    transaction(PROPAGATION_REQUIRED, true, change("cancelled").then(Mono.never()))
+        .subscribe()
+        .dispose();
 
     assertSentAndStored();
   }
 
   @Test
-  void aCommitWithoutAnAnswerSendsOnlyEvictions() {
-    manager.answer = Mono.error(new DataAccessResourceFailureException("connection lost"));
-    var change = transaction(PROPAGATION_REQUIRED, true, change("event").then(eviction()));
-
-    assertThatThrownBy(change::block).hasStackTraceContaining("connection lost");
-
-    assertThat(sent).containsExactly("eviction");
-  }
-
-  @Test
-  void aCommitThatTimesOutLeavesDoubt() {
+  void aCommitWithoutAnAnswerSendsNothing() {
     manager.answer = Mono.error(new TimeoutException());
-    var change = transaction(PROPAGATION_REQUIRED, true, change("event").then(eviction()));
 
-    assertThatThrownBy(change::block).hasRootCauseInstanceOf(TimeoutException.class);
+    assertThatThrownBy(transaction(PROPAGATION_REQUIRED, true, change("event"))::block)
+        .hasRootCauseInstanceOf(TimeoutException.class);
 
-    assertThat(sent).containsExactly("doubt about event", "eviction");
-  }
-
-  @Test
-  void aTimeOutThatTheDriverHandlesLeavesNoDoubt() {
-    manager.answer =
-        Mono.error(new TimeoutException())
-            .onErrorResume(late -> Mono.delay(Duration.ofMillis(1)))
-            .then();
-
-    transaction(PROPAGATION_REQUIRED, true, change("event")).block();
-
-    assertSentAndStored("event");
-  }
-
-  /** With a driver that answers at once, the transaction has ended before these callbacks run. */
-  @Test
-  void aCallbackAfterTheLastSignalSharesTheOutcome() {
-    var query = client.sql("select 1").then();
-    var body =
-        query
-            .doFinally(signal -> send("finally"))
-            .then(query.doAfterTerminate(() -> send("terminated")))
-            .then(Mono.using(() -> 1, one -> query, one -> send("cleaned up"), false));
-    var failing = Mono.error(new ArithmeticException()).doFinally(signal -> send("failed"));
-
-    transaction(PROPAGATION_REQUIRED, false, body).block();
-    transaction(PROPAGATION_REQUIRED, true, failing).block();
-    assertThat(sent).isEmpty();
-    transaction(PROPAGATION_REQUIRED, true, body).block();
-
-    assertThat(sent).containsExactlyInAnyOrder("finally", "terminated", "cleaned up");
-  }
-
-  @Test
-  void whatFollowsARollbackIsOutsideIt() {
-    var failing = change("undone").then(Mono.error(new ArithmeticException()));
-    var own =
-        TransactionalOperator.create(
-                manager, new DefaultTransactionDefinition(PROPAGATION_REQUIRES_NEW))
-            .transactional(failing)
-            .doOnError(failure -> send("noticed"))
-            .onErrorComplete();
-
-    own.block();
-    transaction(PROPAGATION_REQUIRED, true, own.then(change("outer"))).block();
-
-    assertThat(sent).containsExactly("noticed", "noticed", "outer");
-  }
-
-  @Test
-  void aCoroutineStaysInItsTransactionOnAnotherThread() {
-    var proxy = new ProxyFactory((Runnable) () -> {});
-    proxy.addAdvice(new TransactionInterceptor());
-    var advisors = ((Advised) beans.initializeBean(proxy.getProxy(), "service")).getAdvisors();
-    var last = (MethodInterceptor) advisors[advisors.length - 1].getAdvice();
-    var body = Mono.defer(() -> new SuspendingCall().through(last));
-
-    transaction(PROPAGATION_REQUIRED, false, body).block();
-    assertThat(sent).isEmpty();
-    transaction(PROPAGATION_REQUIRED, true, body).block();
-
-    assertThat(sent).containsExactly("resumed");
+    assertThat(sent()).isEmpty();
   }
 
   /** Spring Boot calls this hook for {@code spring.reactor.context-propagation=auto}. */
@@ -319,198 +256,75 @@ class R2dbcTransactionsTest {
   void automaticContextPropagationChangesNothing() {
     Hooks.enableAutomaticContextPropagation();
     try {
-      everyPropagationFollowsTheDatabase();
-      sent.clear();
-      everyBuilderOfKotlinStaysInItsTransaction();
-      sent.clear();
-      var sink = Sinks.many().replay().<String>all();
-      var body = sink.asFlux().doOnNext(this::send).then();
-      var undone = transaction(PROPAGATION_REQUIRED, false, body).toFuture();
-      var kept = transaction(PROPAGATION_REQUIRED, true, body).toFuture();
-
-      sink.tryEmitNext("reply");
-      sink.tryEmitComplete();
-      CompletableFuture.allOf(undone, kept).join();
-
-      assertThat(sent).containsExactly("reply");
+      aNestedRollbackUndoesWhatWasNestedInItAndNothingElse();
     } finally {
       Hooks.disableAutomaticContextPropagation();
     }
   }
 
-  /** The body of a suspending function that publishes in {@code withContext(Dispatchers.IO)}. */
-  private Object publishOnAnotherThread(String name, Continuation<? super Unit> rest) {
-    return BuildersKt.withContext(
-        Dispatchers.getIO(),
-        (scope, inner) -> {
-          send(name);
-          return Unit.INSTANCE;
-        },
-        rest);
+  private Mono<String> publishPlainly(String name) {
+    return Mono.fromCallable(() -> plain.publish(new Changed(name)));
+  }
+
+  private static void assertRefused(Runnable call) {
+    assertThatThrownBy(call::run)
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContainingAll("ReactiveClusterEventPublisher", "subscribe()");
   }
 
   @Test
-  void everyBuilderOfKotlinStaysInItsTransaction() {
-    var unconfined = Dispatchers.getUnconfined();
-    Function<String, Flux<Object>> flow =
-        name ->
-            ReactorFlowKt.asFlux(
-                (collector, rest) -> publishOnAnotherThread(name, rest), unconfined);
-    var body =
-        Flux.concat(
-                MonoKt.<Unit>mono(
-                    unconfined, (scope, rest) -> publishOnAnotherThread("mono", rest)),
-                FluxKt.flux(unconfined, (scope, rest) -> publishOnAnotherThread("flux", rest)),
-                flow.apply("flow"),
-                flow.apply("mapped flow").map(value -> value),
-                Flux.defer(() -> flow.apply("deferred flow")),
-                flow.apply("on a worker").subscribeOn(Schedulers.single()),
-                flow.apply("retried").retry(1),
-                flow.apply("marked").checkpoint(),
-                flow.apply("marked and mapped").checkpoint().map(value -> value),
-                flow.apply("marked and retried").checkpoint().retry(1),
-                Flux.defer(() -> flow.apply("marked and deferred").checkpoint()),
-                flow.apply("delayed").delaySubscription(Duration.ofMillis(1)))
-            .then();
+  void thePlainPublisherRefusesAPipelineOnAnyThread() {
+    var addressed = Mono.fromRunnable(() -> plain.to("shop").publish(new Changed("addressed")));
+    for (var call :
+        List.of(
+            publishPlainly("at once"),
+            publishPlainly("on a worker").subscribeOn(Schedulers.boundedElastic()),
+            Mono.delay(Duration.ofMillis(1)).map(tick -> plain.publish(new Changed("later"))),
+            addressed)) {
+      assertRefused(transaction(PROPAGATION_REQUIRED, true, change("undone").then(call))::block);
+    }
 
-    transaction(PROPAGATION_REQUIRED, false, body).block();
-    assertThat(sent).isEmpty();
-    transaction(PROPAGATION_REQUIRED, true, body).block();
+    assertSentAndStored();
+  }
 
-    assertThat(sent)
-        .containsExactly(
-            "mono",
-            "flux",
-            "flow",
-            "mapped flow",
-            "deferred flow",
-            "on a worker",
-            "retried",
-            "marked",
-            "marked and mapped",
-            "marked and retried",
-            "marked and deferred",
-            "delayed");
+  private static TransactionTemplate blocking(int propagation) {
+    return new TransactionTemplate(
+        new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")),
+        new DefaultTransactionDefinition(propagation));
+  }
+
+  private Mono<Void> inBlockingTransaction(int propagation, String name, boolean commit) {
+    return Mono.fromRunnable(
+        () ->
+            blocking(propagation)
+                .executeWithoutResult(
+                    status -> {
+                      plain.publish(new Changed(name));
+                      if (!commit) {
+                        status.setRollbackOnly();
+                      }
+                    }));
   }
 
   @Test
-  void executeAndAwaitSendsOnlyAfterACommit() throws InterruptedException {
-    for (var name : List.of("undone", "kept")) {
-      BuildersKt.<Unit>runBlocking(
-          EmptyCoroutineContext.INSTANCE,
-          (scope, caller) ->
-              TransactionalOperatorExtensionsKt.<Unit>executeAndAwait(
-                  TransactionalOperator.create(manager),
-                  (status, rest) -> {
-                    if (name.equals("undone")) {
-                      status.setRollbackOnly();
-                    }
-                    return publishOnAnotherThread(name, rest);
-                  },
-                  caller));
-    }
+  void thePlainPublisherFollowsABlockingTransactionWithinAPipeline() {
+    inBlockingTransaction(PROPAGATION_REQUIRED, "undone", false).then().block();
+    inBlockingTransaction(PROPAGATION_REQUIRED, "kept", true).then().block();
+    assertRefused(inBlockingTransaction(PROPAGATION_NOT_SUPPORTED, "in none", true).then()::block);
 
-    assertThat(sent).containsExactly("kept");
+    assertThat(sent()).containsExactly("kept");
   }
 
-  /** The coroutine runs in the loop of {@code runBlocking}, with no operator on the stack. */
   @Test
-  @Tag("boot")
-  void aCoroutineWithinABlockingTransactionFollowsItsOwn() {
-    var blocking = new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"));
+  void thePlainPublisherRefusesAPipelineWithinABlockingTransaction() {
+    var reactive = transaction(PROPAGATION_REQUIRED, false, publishPlainly("undone"));
 
-    new TransactionTemplate(blocking)
-        .executeWithoutResult(
-            status -> {
-              publishInACoroutine("undone", false);
-              publishInACoroutine("kept", true);
-            });
+    blocking(PROPAGATION_REQUIRED).executeWithoutResult(status -> assertRefused(reactive::block));
 
-    assertThat(sent).containsExactly("kept");
+    assertThat(sent()).isEmpty();
   }
 
-  private void publishInACoroutine(String name, boolean commit) {
-    try {
-      BuildersKt.<Unit>runBlocking(
-          EmptyCoroutineContext.INSTANCE,
-          (scope, caller) ->
-              TransactionalOperatorExtensionsKt.<Unit>executeAndAwait(
-                  TransactionalOperator.create(manager),
-                  (status, rest) -> {
-                    if (!commit) {
-                      status.setRollbackOnly();
-                    }
-                    send(name);
-                    return Unit.INSTANCE;
-                  },
-                  caller));
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  /**
-   * Java cannot declare a suspending function. This does what Spring does to call one: it starts a
-   * coroutine in the context of the last argument.
-   */
-  private final class SuspendingCall implements MethodInvocation, Continuation<Object> {
-    private final Object[] arguments = {this};
-
-    Mono<?> through(MethodInterceptor advice) {
-      try {
-        return (Mono<?>) advice.invoke(this);
-      } catch (Throwable e) {
-        return Mono.error(e);
-      }
-    }
-
-    public Mono<?> save(Continuation<?> caller) {
-      var done = new CompletableFuture<>();
-      BuildersKt.launch(
-          GlobalScope.INSTANCE,
-          caller.getContext().plus(Dispatchers.getDefault()),
-          CoroutineStart.DEFAULT,
-          (scope, rest) -> {
-            send("resumed");
-            return done.complete(null);
-          });
-      return Mono.fromFuture(done);
-    }
-
-    @Override
-    public Object proceed() {
-      return save((Continuation<?>) arguments[0]);
-    }
-
-    @Override
-    public Method getMethod() {
-      return ClassUtils.getMethod(getClass(), "save", Continuation.class);
-    }
-
-    @Override
-    public Object[] getArguments() {
-      return arguments;
-    }
-
-    @Override
-    public Object getThis() {
-      return this;
-    }
-
-    @Override
-    public Method getStaticPart() {
-      return getMethod();
-    }
-
-    @Override
-    public CoroutineContext getContext() {
-      return EmptyCoroutineContext.INSTANCE;
-    }
-
-    @Override
-    public void resumeWith(Object result) {}
-  }
-
+  /** A subclass, as applications write for routing, must keep its class and be watched too. */
   private final class Manager extends R2dbcTransactionManager {
     private static final long serialVersionUID = 1L;
 

@@ -131,7 +131,6 @@ class ReferencesTest {
             "memberlist-spring-boot-starter",
             "memberlist-spring-boot-starter-test",
             "memberlist-spring-boot-ui",
-            "memberlist-spring-boot-reactor",
             "memberlist-cli")) {
       for (var file : sources(ROOT.resolve(module))) {
         if (file.startsWith(ROOT.resolve(module).resolve("src/main"))) {

@@ -6,9 +6,7 @@
  * io.memberlist.spring.autoconfigure.actuate.MemberlistEndpointWebExtension} exposes over HTTP and
  * {@link io.memberlist.spring.autoconfigure.actuate.MemberlistEndpointJmxExtension} over JMX.
  * {@link io.memberlist.spring.autoconfigure.actuate.MemberlistSanitizingAutoConfiguration} masks
- * keys in other endpoints. {@link
- * io.memberlist.spring.autoconfigure.actuate.MemberlistInfoContributorAutoConfiguration} is
- * deprecated, and remains for applications that exclude or import it.
+ * keys in other endpoints.
  *
  * <p>{@link io.memberlist.spring.autoconfigure.actuate.MemberlistDescriptor}, {@link
  * io.memberlist.spring.autoconfigure.actuate.MemberDescriptor}, {@link

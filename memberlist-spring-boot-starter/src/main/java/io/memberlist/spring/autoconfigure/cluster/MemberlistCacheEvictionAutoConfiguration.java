@@ -1,6 +1,5 @@
 package io.memberlist.spring.autoconfigure.cluster;
 
-import io.memberlist.spring.autoconfigure.ConditionalOnNotExcluded;
 import io.memberlist.spring.autoconfigure.ConditionalOnSwitch;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.CacheEvictions;
@@ -29,28 +28,23 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.InfrastructureProxy;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
-/**
- * Auto-configuration for cluster-wide cache eviction. It needs {@link
- * MemberlistClusterEventsAutoConfiguration}: importing either class provides the beans of both, and
- * excluding the cluster events class disables cache eviction too.
- */
+/** Auto-configuration for cluster-wide cache eviction. */
 @AutoConfiguration(
     after = MemberlistClusterEventsAutoConfiguration.class,
     beforeName = "io.memberlist.spring.autoconfigure.metrics.MemberlistMetricsAutoConfiguration")
-@ConditionalOnNotExcluded(MemberlistClusterEventsAutoConfiguration.class)
 @ConditionalOnBean(MemberlistAutoConfiguration.class)
-@Import(MemberlistClusterEventsAutoConfiguration.class)
 public final class MemberlistCacheEvictionAutoConfiguration {
 
-  MemberlistCacheEvictionAutoConfiguration() {}
+  MemberlistCacheEvictionAutoConfiguration(Environment environment) {
+    warnOfListWithoutSwitch(environment);
+  }
 
-  static void warnOfListWithoutSwitch(Environment environment) {
+  private static void warnOfListWithoutSwitch(Environment environment) {
     var binder = Binder.get(environment);
     var caches = binder.bind("memberlist.cache-eviction.caches", Bindable.listOf(String.class));
     if (!caches.orElseGet(List::of).isEmpty()
@@ -69,7 +63,6 @@ public final class MemberlistCacheEvictionAutoConfiguration {
   /** Shares cache evictions if {@code memberlist.cache-eviction.enabled} is true. */
   @Configuration(proxyBeanMethods = false)
   @Order(0)
-  @ConditionalOnNotExcluded(MemberlistCacheEvictionAutoConfiguration.class)
   @ConditionalOnSwitch("memberlist.cache-eviction.enabled")
   @EnableConfigurationProperties(MemberlistCacheEvictionProperties.class)
   static class Caches {
@@ -82,7 +75,7 @@ public final class MemberlistCacheEvictionAutoConfiguration {
     @ConditionalOnMissingBean
     static CacheEvictions memberlistCacheEvictions(
         Environment environment,
-        ObjectProvider<ClusterEventPublisher> publisher,
+        ObjectProvider<ClusterEventPublisher> publishers,
         ObjectProvider<CacheManager> managers) {
       var properties =
           Binder.get(environment)
@@ -93,7 +86,7 @@ public final class MemberlistCacheEvictionAutoConfiguration {
           new LinkedHashSet<>(properties.getCaches()),
           properties.getExclude(),
           properties.getSharedStoreManagers(),
-          publisher::getObject,
+          () -> publishers.stream().toList(),
           () -> managers);
     }
 

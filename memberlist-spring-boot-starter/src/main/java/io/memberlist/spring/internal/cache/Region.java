@@ -14,10 +14,7 @@ interface Region {
    */
   String ENTRY = "entry";
 
-  /**
-   * Like {@link #ENTRY}, with the tenant as a third part. Members on earlier releases do not know
-   * this kind, so they clear the region instead of ignoring the tenant.
-   */
+  /** Like {@link #ENTRY}, with the tenant as a third part. */
   String TENANT_ENTRY = "tenant-entry";
 
   /** The key kind for a table name. Evicting such a key invalidates the table's cached queries. */

@@ -134,7 +134,7 @@ public final class SharedCaches implements LocalCaches {
 
   /**
    * Returns the settings to compare across instances. An empty exclusion list is omitted, because
-   * earlier releases do not report it and would appear to differ.
+   * 3e6c22ad omits it, and its instances would appear to differ.
    */
   public Map<String, String> settings() {
     var shared = listed.isEmpty() ? "all local caches" : listed.text();

@@ -13,7 +13,7 @@ record Reply(Outcome outcome, @Nullable InstanceReport report) {
     ANSWERED,
     /** No answer has come in time. */
     SILENT,
-    /** The instance runs a version without this query, or has not opened the channel for it. */
+    /** The member gives no overview: it has not opened the channel for this query. */
     TOO_OLD,
     /**
      * The instance refused to answer, because it accepts unencrypted messages and {@code

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * Converts a report to bytes and back. Later versions may append fields, which a reader ignores.
  * Writing and reading both escape every text and limit its length.
  *
- * <p>The format of earlier releases ends after the {@code truncated} flag. An optional section with
- * job details follows, each entry prefixed with its job's index.
+ * <p>The details of jobs are in an optional section after the {@code truncated} flag, because
+ * 3e6c22ad writes them so. Each entry is prefixed with its job's index.
  */
 final class ReportCodec {
 
@@ -131,8 +131,8 @@ final class ReportCodec {
   }
 
   /**
-   * Reduces a job to the fields that earlier releases read. Omits a last run whose outcome was
-   * lost, because those releases would show it as a success.
+   * Reduces a job to the fields that precede the details section. Omits a last run whose outcome
+   * was lost, which those fields would show as a success.
    */
   private static JobStatus withoutDetails(JobStatus job) {
     var run = job.lastRun() == null || job.lastRun().lost() ? null : job.lastRun();

@@ -136,7 +136,7 @@ public final class RelayChannel implements AutoCloseable {
     @Override
     public void refused(Node member, Refusal reason, Iterable<byte[]> messages) {
       if (receiver.isExpected(member)) {
-        var detail = member.name() + " gets no messages: it has this relay off, or is too old";
+        var detail = member.name() + " gets no messages: it has this relay off";
         messages.forEach(message -> losses.add(Reason.UNSENT, detail));
       }
     }

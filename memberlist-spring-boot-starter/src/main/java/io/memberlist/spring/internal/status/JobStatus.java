@@ -38,7 +38,7 @@ public record JobStatus(
     nextRun = nextRun != null && nextRun.isBefore(NEVER) ? nextRun : null;
   }
 
-  /** Describes a job with only the fields that earlier releases report. */
+  /** Describes a job without its details. */
   public JobStatus(
       String name, @Nullable String schedule, @Nullable String instance, @Nullable Run lastRun) {
     this(

@@ -57,6 +57,11 @@ final class BlockingTransactions {
     return own.tasks;
   }
 
+  static boolean isActive() {
+    return TransactionSynchronizationManager.isActualTransactionActive()
+        || unsynchronized() != null;
+  }
+
   static @Nullable SuspendedCommit suspendedCommit() {
     var suspended = SUSPENDED.get();
     if (suspended == null || CallStack.isInAfterCommit(Integer.MAX_VALUE)) {

@@ -26,6 +26,7 @@ import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.reactive.TransactionalOperator;
 
 /**
  * When a reactive transaction commits, resends the evictions that were sent while it was open. An
@@ -133,6 +134,16 @@ public final class CommitRepeats<T> implements AutoCloseable {
   public void watchExisting(ListableBeanFactory beans) {
     if (Transactions.PRESENT) {
       Listener.addToExisting(beans, this);
+    }
+  }
+
+  /**
+   * Fails if the application has a {@code TransactionalOperator} whose manager cannot be watched,
+   * because no manager is a bean.
+   */
+  public static void requireManager(ListableBeanFactory beans) {
+    if (Transactions.PRESENT) {
+      Listener.requireManager(beans);
     }
   }
 
@@ -306,6 +317,22 @@ public final class CommitRepeats<T> implements AutoCloseable {
 
   /** Loaded only if spring-tx is present. */
   private record Listener(CommitRepeats<?> repeats) implements TransactionExecutionListener {
+
+    static void requireManager(ListableBeanFactory beans) {
+      var operators =
+          BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
+              beans, TransactionalOperator.class, true, false);
+      var managers =
+          BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
+              beans, ReactiveTransactionManager.class, true, false);
+      if (operators.length > 0 && managers.length == 0) {
+        throw new IllegalStateException(
+            "Shared caches repeat their evictions when a reactive transaction commits, and cannot"
+                + " see the commits of the TransactionalOperator '"
+                + operators[0]
+                + "'. Make its ReactiveTransactionManager a bean");
+      }
+    }
 
     static void addToExisting(ListableBeanFactory beans, CommitRepeats<?> repeats) {
       BeanFactoryUtils.beansOfTypeIncludingAncestors(

@@ -9,7 +9,7 @@ import org.springframework.transaction.reactive.TransactionSynchronization;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
-/** Holds tasks until the transaction in a subscriber's context ends. Needs no Reactor hooks. */
+/** Holds tasks until the transaction in a subscriber's context ends. */
 public final class SubscriberTransactions {
 
   private SubscriberTransactions() {}
@@ -20,12 +20,17 @@ public final class SubscriberTransactions {
    */
   public static void afterCommit(
       ContextView context, Runnable committed, Runnable inDoubt, Runnable commitFailed) {
-    var tasks = Transactions.PRESENT ? Synchronization.tasksIn(context) : null;
+    var tasks = Transactions.PRESENT ? tasksIn(context) : null;
     if (tasks == null) {
       Transactions.afterCommit(committed, inDoubt, commitFailed);
     } else {
       tasks.add(new Task(committed, inDoubt, commitFailed, Kind.ORDINARY));
     }
+  }
+
+  /** Returns the tasks of the context's transaction, or null if it has none. Needs spring-tx. */
+  static @Nullable HeldTasks tasksIn(ContextView context) {
+    return Synchronization.tasksIn(context);
   }
 
   /** Loaded only if spring-tx is present. */

@@ -6,9 +6,9 @@
  * evicted.
  *
  * <p>In reactive code, {@code SubscriberTransactions} serves {@code ReactiveClusterEventPublisher},
- * and {@code CommitRepeats} repeats evictions. {@code HookedTransactions} is the only class that
- * uses {@code memberlist-spring-boot-reactor}, through {@code ReactorHooks} and {@code
- * TransactionObserver}. The starter's tests cover that module.
+ * {@code R2dbcSavepoints} tells it of nested transactions, and {@code CommitRepeats} repeats
+ * evictions. A plain call cannot find a reactive transaction, so {@code TransactionManagers}
+ * refuses it.
  */
 @NullMarked
 package io.memberlist.spring.internal.transaction;

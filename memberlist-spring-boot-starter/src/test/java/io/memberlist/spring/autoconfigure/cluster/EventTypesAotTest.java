@@ -1,9 +1,9 @@
 package io.memberlist.spring.autoconfigure.cluster;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.cluster.CacheEviction;
 import io.memberlist.spring.cluster.ClusterEvent;
 import io.memberlist.spring.cluster.ClusterEventTypes;
 import io.memberlist.spring.test.AotBuild;
@@ -50,15 +50,19 @@ class EventTypesAotTest {
   @Configuration(proxyBeanMethods = false)
   @ImportAutoConfiguration({
     MemberlistAutoConfiguration.class,
-    MemberlistClusterEventsAutoConfiguration.class
+    MemberlistClusterEventsAutoConfiguration.class,
+    MemberlistCacheEvictionAutoConfiguration.class
   })
   static class Application {}
+
+  @ClusterEvent("chosen")
+  record Chosen() {}
 
   @Configuration(proxyBeanMethods = false)
   static class OwnTypes {
     @Bean
     ClusterEventTypes memberlistClusterEventTypes() {
-      return new ClusterEventTypes(List.of(CacheEviction.class));
+      return new ClusterEventTypes(List.of(Chosen.class));
     }
   }
 
@@ -85,7 +89,7 @@ class EventTypesAotTest {
   @Test
   void typesAreFoundWhenTheApplicationIsBuilt() throws Exception {
     assertThat(built.<List<String>>run(Start.class, "types"))
-        .containsExactlyInAnyOrder(PriceChanged.class.getName(), CacheEviction.class.getName());
+        .containsExactlyInAnyOrder(PriceChanged.class.getName(), Chosen.class.getName());
   }
 
   @Test
@@ -104,7 +108,6 @@ class EventTypesAotTest {
   void aBeanOfTheApplicationStaysAsItIs(@TempDir Path folder) throws Exception {
     var own = AotBuild.of(folder, List.of(PACKAGES), OwnTypes.class, Application.class);
 
-    assertThat(own.<List<String>>run(Start.class, "types"))
-        .containsExactly(CacheEviction.class.getName());
+    assertThat(own.<List<String>>run(Start.class, "types")).containsExactly(Chosen.class.getName());
   }
 }

@@ -389,7 +389,9 @@ class AdviceTest {
   void ownCacheManagerClassesAreNamedAlsoBehindTheirProxies() {
     AutoConfigurationPackages.register(context, getClass().getPackageName());
     context.registerBean(
-        CacheEvictions.class, () -> new CacheEvictions(Set.of(), () -> event -> "", List::of));
+        CacheEvictions.class,
+        () ->
+            new CacheEvictions(Set.of(), Set.of(), Set.of(), () -> List.of(event -> ""), List::of));
     context.register(Settings.class, Tokens.class, Remote.class, CaffeineCacheManager.class);
 
     assertThat(names(advice(), "own-caches")).containsExactly("Settings", "Tokens");

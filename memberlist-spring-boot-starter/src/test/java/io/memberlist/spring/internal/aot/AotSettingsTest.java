@@ -3,9 +3,10 @@ package io.memberlist.spring.internal.aot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Memberlist;
+import io.memberlist.join.PeersFile;
 import io.memberlist.spring.autoconfigure.KeyringFile;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.autoconfigure.PeersFile;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistKeyRotationAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistWebSocketAutoConfiguration;
@@ -37,6 +38,7 @@ class AotSettingsTest {
   @ImportAutoConfiguration({
     MemberlistAutoConfiguration.class,
     MemberlistClusterEventsAutoConfiguration.class,
+    MemberlistCacheEvictionAutoConfiguration.class,
     MemberlistJdbcAutoConfiguration.class,
     MemberlistKeyRotationAutoConfiguration.class,
     MemberlistWebSocketAutoConfiguration.class

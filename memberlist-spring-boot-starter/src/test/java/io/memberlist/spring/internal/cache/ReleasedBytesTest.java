@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.springframework.cache.interceptor.SimpleKey;
 
 /**
- * Keys as release 09d45f0a wrote them. Old and new members exchange them during an upgrade, so a
- * new format adds a sample and changes none.
+ * Keys as 3e6c22ad writes them. Members exchange them during an upgrade, so a new format adds a
+ * sample and changes none.
  */
 class ReleasedBytesTest {
 

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The mark follows all that earlier releases read. */
+/** The mark of an eviction is optional, and follows the event and its trace. */
 class EventMarkTest {
 
   private static final HexFormat HEX = HexFormat.of();

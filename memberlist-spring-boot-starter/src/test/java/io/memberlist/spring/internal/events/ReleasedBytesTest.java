@@ -7,9 +7,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * Events with the mark of an eviction as release b640d371 wrote them, and the notice of dropped
- * events of 4e93139f. Old and new members exchange them during an upgrade, so a new format adds a
- * sample and changes none.
+ * Events with the mark of an eviction, and the notice of dropped events, as 3e6c22ad writes them.
+ * Members exchange them during an upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 

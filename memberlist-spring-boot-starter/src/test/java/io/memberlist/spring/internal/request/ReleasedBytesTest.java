@@ -11,8 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The bodies of requests and answers as release 09d45f0a wrote them. Old and new members exchange
- * them during an upgrade, so a new format adds a sample and changes none.
+ * The bodies of requests and answers as 3e6c22ad writes them. Members exchange them during an
+ * upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 

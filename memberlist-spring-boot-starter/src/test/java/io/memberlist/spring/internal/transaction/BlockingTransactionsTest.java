@@ -9,7 +9,6 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 import static org.springframework.transaction.support.AbstractPlatformTransactionManager.SYNCHRONIZATION_ALWAYS;
 import static org.springframework.transaction.support.AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER;
 
-import io.memberlist.spring.cluster.AfterCommit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +39,7 @@ class BlockingTransactionsTest {
     manager.setNestedTransactionAllowed(true);
     var beans = new DefaultListableBeanFactory();
     beans.registerSingleton("manager", manager);
-    new Transactions().watch(beans, () -> true);
+    new TransactionManagers().watch(beans);
   }
 
   private void send(String name) {
@@ -134,7 +133,7 @@ class BlockingTransactionsTest {
     Runnable change =
         () -> {
           send("event");
-          AfterCommit.unlessRolledBack(() -> sent.add("eviction"));
+          Transactions.evictUnlessRolledBack(() -> sent.add("eviction"));
         };
 
     transaction(PROPAGATION_REQUIRED, false, change);
@@ -314,7 +313,7 @@ class BlockingTransactionsTest {
     manager.setTransactionSynchronization(SYNCHRONIZATION_NEVER);
     var beans = new DefaultListableBeanFactory();
     beans.registerBeanDefinition("manager", new RootBeanDefinition(Manager.class, () -> manager));
-    new Transactions().watch(beans, () -> true);
+    new TransactionManagers().watch(beans);
     assertThat(beans.containsSingleton("manager")).isFalse();
     beans.getBean("manager");
 

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.Month;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +25,8 @@ import org.springframework.messaging.support.MessageBuilder;
 import org.springframework.util.MimeTypeUtils;
 
 /**
- * Relayed WebSocket messages as releases 09d45f0a and 549a08fa wrote them. Old and new members
- * exchange them during an upgrade, so a new format adds a sample and changes none.
+ * Relayed WebSocket messages as 3e6c22ad writes them. Members exchange them during an upgrade, so a
+ * new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 
@@ -144,33 +143,6 @@ class ReleasedBytesTest {
     var payload = "hi".getBytes(UTF_8);
     var message = MessageBuilder.createMessage(payload, headers.getMessageHeaders());
     return BrokerMessage.encode("shop", message, payload, own, recipient);
-  }
-
-  /** Reads a message as 09d45f0a does, and returns all that it would pass on. */
-  private static List<String> asReleased(byte[] bytes) throws IOException {
-    try (var in = MessagePack.newDefaultUnpacker(bytes)) {
-      if (!"shop".equalsIgnoreCase(in.unpackString())) {
-        return List.of();
-      }
-      var read = new ArrayList<>(List.of(in.unpackString(), in.unpackString()));
-      for (int names = in.unpackMapHeader(); names > 0; names--) {
-        var name = in.unpackString();
-        for (int values = in.unpackArrayHeader(); values > 0; values--) {
-          read.add(name + ":" + in.unpackString());
-        }
-      }
-      read.add(new String(in.readPayload(bytes.length - (int) in.getTotalReadBytes()), UTF_8));
-      return read;
-    }
-  }
-
-  @Test
-  void theFirstReleaseGetsNeitherTheApplicationsHeadersNorAMessageForOneSession()
-      throws IOException {
-    assertThat(asReleased(encode(Map.of("tenant", 7, "long", "é".repeat(9000)), Recipient.USERS)))
-        .containsExactly("/user/ann/queue/mail", "", "tag:a", "hi");
-    assertThat(asReleased(encode(Map.of(), Recipient.session("s")))).isEmpty();
-    assertThat(asReleased(encode(Map.of(), Recipient.BROKER))).isEmpty();
   }
 
   @Test

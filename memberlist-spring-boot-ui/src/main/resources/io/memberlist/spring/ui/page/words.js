@@ -290,14 +290,14 @@ export function versions(instances) {
   return [
     differ(answered, 'version') ? `Application versions differ: ${where('version')}.` : '',
     differ(answered, 'library') ? `Memberlist versions differ: ${where('library')}.` : '',
-    old.length ? `An older Memberlist runs on ${list(old)}.` : '',
+    old.length ? `No overview comes from ${list(old)}.` : '',
     answered.some((one) => one.version) ? '' : 'The application’s version needs Spring Boot’s build information.',
   ].filter(Boolean).join(' ') || (answered.length > 1 ? 'All that answered run the same version.' : '');
 }
 
 const WITHOUT_REPORT = {
   SILENT: ['suspect', 'No answer', 'It has not answered in time.'],
-  TOO_OLD: ['info', 'Too old to answer', 'Its version of Memberlist cannot be asked.'],
+  TOO_OLD: ['info', 'Gives no overview', 'It does not answer this query.'],
   REFUSED: ['info', 'Refuses to answer', 'It has neither a key nor memberlist.trusted-network.'],
   UNREADABLE: ['suspect', 'Unreadable answer', 'Its log may say why.'],
 };

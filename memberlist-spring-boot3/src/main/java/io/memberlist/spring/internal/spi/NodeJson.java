@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The JSON of a {@link Node}, for both versions of Jackson. Its fields are named as in the actuator
  * endpoint, whatever the mapper's settings.
- *
- * <p>It never has a field {@code addressBytes}. Older members read a node by its constructor, and
- * must fail on this form instead of filling the gaps with zeros.
  */
 public final class NodeJson {
 
