@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +18,8 @@ final class LastResort {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 
+  private static final Duration DEFAULT_FOR_HTTPS = Duration.ofSeconds(60);
+
   private final String serviceId;
   private final Instances instances;
   private final AtomicBoolean inUse = new AtomicBoolean();
@@ -27,14 +30,19 @@ final class LastResort {
   }
 
   /**
-   * Returns the instances that stopped answering and were declared dead less than {@code limit}
-   * ago. Called only when the service has no other instance.
+   * Returns the instances that stopped answering and were declared dead only recently. Called only
+   * when the service has no other instance.
+   *
+   * @param configured the property's value. If it is null, only instances with HTTPS are returned:
+   *     another program may have taken an address, and only a certificate tells who answers.
    */
-  List<MemberlistServiceInstance> within(Duration limit) {
+  List<MemberlistServiceInstance> within(@Nullable Duration configured) {
+    var limit = configured != null ? configured : DEFAULT_FOR_HTTPS;
     var found = new ArrayList<MemberlistServiceInstance>();
     for (var departure : instances.recentlyGone().all()) {
       var instance = departure.failedInstance();
       if (instance != null
+          && (configured != null || instance.isSecure())
           && departure.lost()
           && departure.age().compareTo(limit) < 0
           && MemberlistServiceInstance.isUp(departure.node())

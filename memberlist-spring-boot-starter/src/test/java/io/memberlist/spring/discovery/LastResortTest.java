@@ -23,6 +23,35 @@ class LastResortTest {
   void twoInstances() {
     table.join("a", 1);
     table.join("b", 2);
+    table.properties.setLastResort(ofSeconds(60));
+  }
+
+  @Test
+  void byDefaultPlainHttpIsNeverSentToALastAddress() {
+    var defaults = new Table(false);
+    defaults.join("a", 1);
+    var calls = defaults.balancer();
+    assertThat(ids(calls)).containsExactly("a");
+
+    defaults.silence("a");
+
+    assertThat(ids(calls)).isEmpty();
+    assertThat(defaults.instances.lastResortCalls()).isZero();
+  }
+
+  @Test
+  void byDefaultOnlyInstancesWithHttpsAreCalledForAMinute() {
+    var defaults = new Table(false);
+    defaults.join("plain", 1);
+    defaults.join("secure", 2, "boot.secure", "1");
+    var calls = defaults.balancer();
+    defaults.silence("plain");
+    defaults.silence("secure");
+
+    defaults.pass(ofSeconds(50));
+    assertThat(ids(calls)).containsExactly("secure");
+    defaults.pass(ofSeconds(10));
+    assertThat(ids(calls)).isEmpty();
   }
 
   @Test
@@ -86,6 +115,8 @@ class LastResortTest {
 
   @Test
   void itCanBeSwitchedOffButNotProlonged() {
+    table.join("secure", 3, "boot.secure", "1");
+    table.silence("secure");
     table.silence("a");
     table.silence("b");
 
