@@ -3,6 +3,7 @@ package io.memberlist.manual;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.spring.cluster.LocalClients;
@@ -24,10 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.messaging.MessageDeliveryException;
 import org.springframework.messaging.MessageHeaders;
 import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
@@ -46,7 +44,6 @@ import org.springframework.web.socket.messaging.WebSocketStompClient;
  * off, on the sender's instance and on another one.
  */
 @Tag("long")
-@ExtendWith(OutputCaptureExtension.class)
 class WebSocketGuardsTest {
 
   private static final List<Application> applications = new ArrayList<>();
@@ -231,12 +228,21 @@ class WebSocketGuardsTest {
   }
 
   @Test
-  void aHeaderThatCannotTravelIsNamedOnceAndSpringsOwnAreNot(CapturedOutput log) throws Exception {
-    assertAlikeAllWays(
-        way -> way.template().convertAndSend("/topic/news", (Object) "hi", with("odd", this)),
-        guestGets("hi"));
+  void aMessageWithAHeaderThatCannotTravelIsRefusedAndReachesNobody() throws Exception {
+    var way = ways.get(2);
+    var roles = Set.of(Thread.State.NEW);
 
-    assertThat(log.getOut()).containsOnlyOnce("does not travel").contains("the header 'odd'");
+    assertThatThrownBy(
+            () ->
+                way.template().convertAndSend("/topic/news", (Object) "pay", with("roles", roles)))
+        .isInstanceOf(MessageDeliveryException.class)
+        .hasMessageContaining("header 'roles'");
+    assertThatThrownBy(
+            () ->
+                way.template().convertAndSendToUser("ann", "/queue/mail", "hi", with("odd", this)))
+        .hasMessageContaining("header 'odd'");
+
+    assertThat(receivedWithRelay(way)).isEmpty();
   }
 
   @Test

@@ -99,7 +99,7 @@ public final class WebSocketRelay
             new Incoming(local));
     channel = opened;
 
-    var outgoing = new Outgoing(local, opened);
+    var outgoing = new Outgoing(local, opened, new ApplicationHeaders(broker));
     Handling.ofBrokerChannel(broker, local, outgoing::fromApplication);
     Handling.ofInboundChannel(broker, local, outgoing::fromClient);
   }
@@ -130,11 +130,12 @@ public final class WebSocketRelay
   private final class Outgoing {
     private final LocalBroker local;
     private final RelayChannel others;
-    private final ApplicationHeaders ownHeaders = new ApplicationHeaders();
+    private final ApplicationHeaders ownHeaders;
 
-    Outgoing(LocalBroker local, RelayChannel others) {
+    Outgoing(LocalBroker local, RelayChannel others, ApplicationHeaders ownHeaders) {
       this.local = local;
       this.others = others;
+      this.ownHeaders = ownHeaders;
     }
 
     void fromApplication(Message<?> message, MessageHandler handler) {
