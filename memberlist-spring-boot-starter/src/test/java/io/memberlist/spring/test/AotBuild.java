@@ -18,6 +18,7 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigRegistry;
 import org.springframework.context.aot.ContextAotProcessor;
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -38,6 +39,14 @@ public final class AotBuild {
 
   /** Generates the code of one in an empty folder. */
   public static AotBuild of(Path folder, List<String> properties, Class<?>... configurations) {
+    return of(folder, new AnnotationConfigApplicationContext(), properties, configurations);
+  }
+
+  /** Generates the code of one with the given context, such as that of a web server. */
+  public static <C extends GenericApplicationContext & AnnotationConfigRegistry> AotBuild of(
+      Path folder, C context, List<String> properties, Class<?>... configurations) {
+    TestPropertyValues.of(properties).applyTo(context);
+    context.register(configurations);
     var sources = folder.resolve("sources");
     var classes = folder.resolve("classes");
     var settings =
@@ -48,28 +57,23 @@ public final class AotBuild {
             .groupId("org.example")
             .artifactId("application")
             .build();
-    var processor = new Processor(settings, properties, configurations);
+    var processor = new Processor(settings, context);
     var initializer = processor.process().canonicalName();
     return new AotBuild(sources, classes, initializer, Objects.requireNonNull(processor.hints));
   }
 
-  /** Takes configurations instead of an application that has to be started. */
+  /** Takes a context instead of an application that has to be started. */
   private static final class Processor extends ContextAotProcessor {
-    private final List<String> properties;
-    private final Class<?>[] configurations;
+    private final GenericApplicationContext context;
     private @Nullable RuntimeHints hints;
 
-    Processor(Settings settings, List<String> properties, Class<?>... configurations) {
+    Processor(Settings settings, GenericApplicationContext context) {
       super(AotBuild.class, settings);
-      this.properties = properties;
-      this.configurations = configurations;
+      this.context = context;
     }
 
     @Override
     protected GenericApplicationContext prepareApplicationContext(Class<?> application) {
-      var context = new AnnotationConfigApplicationContext();
-      TestPropertyValues.of(properties).applyTo(context);
-      context.register(configurations);
       return context;
     }
 

@@ -1,6 +1,7 @@
 package io.memberlist.spring.autoconfigure.ui;
 
 import io.memberlist.spring.ui.UiHub;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -18,8 +19,12 @@ import org.springframework.web.servlet.function.ServerResponse;
 @ConditionalOnBean(UiHub.class)
 public final class MemberlistMvcUiAutoConfiguration {
 
+  /**
+   * Returns null if the page is on the actuator's port. This is no condition, because the path can
+   * still be set after AOT processing.
+   */
   @Bean
-  RouterFunction<ServerResponse> memberlistUiRoutes(UiHub hub, MemberlistUiProperties properties) {
-    return new MvcRoutes(hub, UiPaths.base(properties)).routes();
+  @Nullable RouterFunction<ServerResponse> memberlistUiRoutes(UiHub hub, PageLocation location) {
+    return location.onManagementPort() ? null : new MvcRoutes(hub, location.path()).routes();
   }
 }

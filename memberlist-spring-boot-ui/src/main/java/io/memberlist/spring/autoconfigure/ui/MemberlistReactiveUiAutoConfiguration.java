@@ -1,6 +1,7 @@
 package io.memberlist.spring.autoconfigure.ui;
 
 import io.memberlist.spring.ui.UiHub;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -19,9 +20,15 @@ import org.springframework.web.reactive.function.server.ServerResponse;
 @ConditionalOnBean(UiHub.class)
 public final class MemberlistReactiveUiAutoConfiguration {
 
+  /**
+   * Returns null if the page is on the actuator's port. This is no condition, because the path can
+   * still be set after AOT processing.
+   */
   @Bean
-  RouterFunction<ServerResponse> memberlistUiRoutes(
-      UiHub hub, MemberlistUiProperties properties, ApplicationContext application) {
-    return new WebFluxRoutes(hub, UiPaths.base(properties), application).routes();
+  @Nullable RouterFunction<ServerResponse> memberlistUiRoutes(
+      UiHub hub, PageLocation location, ApplicationContext context) {
+    return location.onManagementPort()
+        ? null
+        : new WebFluxRoutes(hub, location.path(), context).routes();
   }
 }

@@ -13,13 +13,17 @@ import io.memberlist.spring.ui.ViewRecorder;
 import java.time.Clock;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.web.server.ConditionalOnManagementPort;
+import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
@@ -91,7 +95,23 @@ public final class MemberlistUiAutoConfiguration {
   }
 
   @Bean
-  MemberlistUiLifecycle memberlistUiLifecycle(UiHub hub, MemberlistUiProperties properties) {
-    return new MemberlistUiLifecycle(hub, UiPaths.base(properties));
+  PageLocation memberlistUiLocation(
+      MemberlistUiProperties properties, ObjectProvider<ManagementPort> managementPort) {
+    return PageLocation.of(properties.getPath(), managementPort.getIfAvailable() != null);
   }
+
+  @Bean
+  MemberlistUiLifecycle memberlistUiLifecycle(UiHub hub, PageLocation location) {
+    return new MemberlistUiLifecycle(hub, location);
+  }
+
+  /**
+   * Exists if the actuator has a port of its own. It is a bean so that AOT processing decides this
+   * when it decides the same for the actuator.
+   */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(
+      name = "org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType")
+  @ConditionalOnManagementPort(ManagementPortType.DIFFERENT)
+  static class ManagementPort {}
 }

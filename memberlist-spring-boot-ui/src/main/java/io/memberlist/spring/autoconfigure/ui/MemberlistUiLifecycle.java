@@ -1,9 +1,7 @@
 package io.memberlist.spring.autoconfigure.ui;
 
-import static java.util.stream.Collectors.joining;
-
 import io.memberlist.spring.ui.UiHub;
-import java.util.stream.Stream;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -13,9 +11,7 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.StringUtils;
 
 /**
  * Closes the open pages before the web server's graceful shutdown, which would wait for their
@@ -29,12 +25,12 @@ final class MemberlistUiLifecycle
       "org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints";
 
   private final UiHub hub;
-  private final String path;
+  private final PageLocation location;
   private volatile boolean running;
 
-  MemberlistUiLifecycle(UiHub hub, String path) {
+  MemberlistUiLifecycle(UiHub hub, PageLocation location) {
     this.hub = hub;
-    this.path = path;
+    this.location = location;
   }
 
   @Override
@@ -46,15 +42,15 @@ final class MemberlistUiLifecycle
   @Override
   public void onApplicationEvent(ApplicationReadyEvent event) {
     var context = event.getApplicationContext();
-    if (context.getEnvironment().containsProperty("local.server.port")) {
+    if (location.port(context.getEnvironment()) != null) {
       log.info(
           "Live page (no access control of its own): {}",
-          address(context.getEnvironment(), context.containsBean("servletContext"), path));
+          location.url(context.getEnvironment(), context.containsBean("servletContext")));
       if (ClassUtils.isPresent(ENDPOINT_PATHS, getClass().getClassLoader()) && isHidden(context)) {
         log.warn(
             "The actuator's endpoint hides the live page, because it also answers at {}/. Set"
                 + " memberlist.ui.path to another path, such as /cluster.",
-            path);
+            location.path());
       }
     }
   }
@@ -62,33 +58,12 @@ final class MemberlistUiLifecycle
   /** The endpoint takes every path below its own, and is asked before the page's routes. */
   private boolean isHidden(ApplicationContext context) {
     var environment = context.getEnvironment();
-    var port = environment.getRequiredProperty("local.server.port");
     var endpoints = context.getBeanProvider(PathMappedEndpoints.class).getIfUnique();
     var endpoint = endpoints == null ? null : endpoints.getPath(EndpointId.of("memberlist"));
     return endpoint != null
-        && (path + "/").startsWith(endpoint + "/")
-        && port.equals(environment.getProperty("local.management.port"));
-  }
-
-  static String address(Environment environment, boolean servlet, String path) {
-    boolean secure =
-        environment.getProperty("server.ssl.enabled", Boolean.class, true)
-            && Stream.of("bundle", "key-store", "certificate")
-                .map(source -> environment.getProperty("server.ssl." + source))
-                .anyMatch(StringUtils::hasText);
-    var prefixes =
-        servlet
-            ? Stream.of("server.servlet.context-path", "spring.mvc.servlet.path")
-            : Stream.of("spring.webflux.base-path");
-    var fullPath =
-        prefixes
-            .map(prefix -> environment.getProperty(prefix, "").strip())
-            .collect(joining("/", "/", path + "/"));
-    return "%s://localhost:%s%s"
-        .formatted(
-            secure ? "https" : "http",
-            environment.getProperty("local.server.port"),
-            fullPath.replaceAll("/+", "/"));
+        && (location.path() + "/").startsWith(endpoint + "/")
+        && Objects.equals(
+            location.port(environment), environment.getProperty("local.management.port"));
   }
 
   @Override

@@ -9,7 +9,10 @@ public class MemberlistUiProperties {
   /** Whether to serve the live page. It shows all members and has no access rules of its own. */
   private boolean enabled;
 
-  /** Path of the live page. */
+  /**
+   * Path of the live page. If the actuator has a port of its own, the page is on that port; the
+   * prefix "server:", as in "server:/memberlist", keeps it on the application's.
+   */
   private String path = "/memberlist";
 
   /** How many pages may be open at once, 1 to 256. */

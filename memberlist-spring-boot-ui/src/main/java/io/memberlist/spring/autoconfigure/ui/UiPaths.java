@@ -43,18 +43,6 @@ final class UiPaths {
 
   private UiPaths() {}
 
-  /** Returns the configured path without a trailing slash, so the root is empty. */
-  static String base(MemberlistUiProperties properties) {
-    var path = properties.getPath();
-    if (!path.startsWith("/") || path.chars().anyMatch(c -> "*{}?# ".indexOf(c) >= 0)) {
-      throw new InvalidConfigurationPropertyValueException(
-          "memberlist.ui.path",
-          path,
-          "It must begin with / and must not contain wildcards or variables.");
-    }
-    return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
-  }
-
   /**
    * Returns where to redirect a request without the trailing slash that the page's relative links
    * need. Adding only the slash would loop where a filter or a proxy removes it.

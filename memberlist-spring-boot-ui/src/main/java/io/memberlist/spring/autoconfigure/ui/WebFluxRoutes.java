@@ -38,7 +38,7 @@ final class WebFluxRoutes {
   private final String base;
   private final ApplicationContext application;
 
-  /** Creates routes for the given context, but not for its management child context. */
+  /** Creates routes for the web server of the given context only. */
   WebFluxRoutes(UiHub hub, String base, ApplicationContext application) {
     this.hub = hub;
     this.base = base;
@@ -46,7 +46,8 @@ final class WebFluxRoutes {
   }
 
   /**
-   * Filters by context, because WebFlux would also serve the routes on a separate management port.
+   * Filters by context, because WebFlux would also serve the application's routes on a separate
+   * management port.
    */
   RouterFunction<ServerResponse> routes() {
     return RouterFunctions.nest(

@@ -23,6 +23,26 @@ class PageAddressTest {
     "true, server.ssl.key-store=keys.p12 server.ssl.enabled=false, http://localhost:8080/memberlist/"
   })
   void itFollowsTheSettingsOfTheWebServer(boolean servlet, String settings, String address) {
+    assertThat(PageLocation.of("/memberlist", false).url(environment(settings), servlet))
+        .isEqualTo(address);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/memberlist, server.servlet.context-path=/unused, http://localhost:9090/memberlist/",
+    "/, management.server.base-path=/ops/, http://localhost:9090/ops/",
+    "/, server.ssl.bundle=web, https://localhost:9090/",
+    "/, server.ssl.bundle=web management.server.ssl.enabled=false, http://localhost:9090/",
+    "/, management.server.ssl.bundle=ops, https://localhost:9090/",
+    "server:/, management.server.ssl.bundle=ops management.server.base-path=/ops, http://localhost:8080/"
+  })
+  void itFollowsThePageToTheManagementPort(String path, String settings, String address) {
+    var environment = environment(settings + " local.management.port=9090");
+
+    assertThat(PageLocation.of(path, true).url(environment, true)).isEqualTo(address);
+  }
+
+  private static StandardEnvironment environment(String settings) {
     var properties = new HashMap<String, Object>();
     for (var setting : (settings + " local.server.port=8080").split(" ", -1)) {
       var parts = setting.split("=", 2);
@@ -30,8 +50,6 @@ class PageAddressTest {
     }
     var environment = new StandardEnvironment();
     environment.getPropertySources().addFirst(new MapPropertySource("test", properties));
-
-    assertThat(MemberlistUiLifecycle.address(environment, servlet, "/memberlist"))
-        .isEqualTo(address);
+    return environment;
   }
 }
