@@ -1,9 +1,11 @@
 package io.memberlist.spring.internal.health;
 
 import io.memberlist.spring.internal.boot3.Boot3Health;
+import io.memberlist.spring.internal.spi.GroupStatus;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.util.ClassUtils;
 
 /** Asks the actuator for the status of a health group, on Spring Boot 3 or 4. */
@@ -19,9 +21,9 @@ public final class HealthGroups {
   /**
    * Runs the group's health checks, which may block.
    *
-   * @return a code such as {@code UP}, or null if there is no such group or no health endpoint
+   * @return the status, or null if there is no such group or no health endpoint
    */
-  public static @Nullable String status(BeanFactory beans, String group) {
+  public static @Nullable GroupStatus status(BeanFactory beans, String group) {
     if (BOOT_4) {
       return Boot4.status(beans, group);
     }
@@ -34,10 +36,18 @@ public final class HealthGroups {
 
   private static final class Boot4 {
 
-    static @Nullable String status(BeanFactory beans, String group) {
+    static @Nullable GroupStatus status(BeanFactory beans, String group) {
       var endpoint = beans.getBeanProvider(HealthEndpoint.class).getIfUnique();
       var health = endpoint == null ? null : endpoint.healthForPath(group);
-      return health == null ? null : health.getStatus().getCode();
+      if (health == null) {
+        return null;
+      }
+      var groups = beans.getBeanProvider(HealthEndpointGroups.class).getIfUnique();
+      var settings = groups == null ? null : groups.get(group);
+      var status = health.getStatus();
+      return new GroupStatus(
+          status.getCode(),
+          settings == null ? 200 : settings.getHttpCodeStatusMapper().getStatusCode(status));
     }
   }
 }

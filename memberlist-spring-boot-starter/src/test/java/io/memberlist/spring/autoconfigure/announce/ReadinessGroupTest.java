@@ -2,6 +2,7 @@ package io.memberlist.spring.autoconfigure.announce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.spring.internal.spi.GroupStatus;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class ReadinessGroupTest {
       new ReadinessGroup(
           () -> {
             elapsed = elapsed.plus(checkTime);
-            return status;
+            return new GroupStatus(status, status.equals("UP") ? 200 : 503);
           },
           () -> interval,
           () -> {},
@@ -36,7 +37,7 @@ class ReadinessGroupTest {
           () -> START_NANOS + elapsed.toNanos());
 
   @ParameterizedTest
-  @ValueSource(strings = {"DOWN", "OUT_OF_SERVICE"})
+  @ValueSource(strings = {"DOWN", "OUT_OF_SERVICE", "FATAL"})
   void aGroupThatComesUpSoonIsNotLoggedButGetsNoCallsUntilThen(String first, CapturedOutput log) {
     check(first, 4);
     assertThat(group.isUp()).isFalse();
