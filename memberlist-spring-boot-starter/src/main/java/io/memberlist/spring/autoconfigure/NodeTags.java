@@ -5,6 +5,7 @@ import static io.memberlist.Memberlist.Status.RUNNING;
 import io.memberlist.Memberlist;
 import io.memberlist.NodeMetadataException;
 import io.memberlist.Tags;
+import io.memberlist.UntrustedText;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.spring.discovery.ServiceTags;
@@ -91,6 +92,7 @@ public final class NodeTags {
     Objects.requireNonNull(
         value, () -> "Tag '" + name + "' needs a value; call remove to drop it.");
     requireNotReserved(name);
+    optional.remove(name);
     var before = application.put(name, value);
     updateWarning();
     return before;
@@ -103,6 +105,9 @@ public final class NodeTags {
    * @return the previous value, or null if there was none
    */
   public synchronized @Nullable String remove(String name) {
+    if (!name.startsWith(RESERVED)) {
+      optional.remove(name);
+    }
     var before = application.remove(name);
     updateWarning();
     return before;
@@ -157,6 +162,8 @@ public final class NodeTags {
 
   /**
    * Like {@link #announce}, but the tag is omitted while it would exceed the metadata size limit.
+   * Otherwise it takes the place of another tag of that name, until the application changes that
+   * one.
    */
   public synchronized boolean announceIfRoom(String name, @Nullable String value) {
     var before = value == null ? optional.remove(name) : optional.put(name, value);
@@ -190,6 +197,7 @@ public final class NodeTags {
       application.putAll(before);
       throw e;
     }
+    optional.keySet().removeIf(name -> !Objects.equals(configured.get(name), tags.get(name)));
     configured = new LinkedHashMap<>(tags);
     return !application.equals(before);
   }
@@ -212,21 +220,32 @@ public final class NodeTags {
     return new LinkedHashMap<>(application);
   }
 
-  /** Returns a copy of the tags to announce. Application tags take precedence. */
+  /**
+   * Returns a copy of the tags to announce. Application tags take precedence over the starter's.
+   */
   public synchronized Map<String, String> all() {
     var all = new LinkedHashMap<>(starter);
     all.putAll(application);
-    optional.forEach(
-        (name, value) -> {
-          if (all.putIfAbsent(name, value) == null && Tags.encode(all).length > MAX_BYTES) {
-            all.remove(name);
-            if (omitted.add(name)) {
-              LoggerFactory.getLogger("io.memberlist.spring.discovery")
-                  .warn("Tag '{}' is not announced: shorten 'memberlist.tags' to make room", name);
-            }
-          }
-        });
+    // The starter's optional tags get room first, because calls depend on them.
+    optional.entrySet().stream()
+        .sorted(Comparator.comparing(tag -> !tag.getKey().startsWith(RESERVED)))
+        .forEachOrdered(tag -> putIfRoom(all, tag.getKey(), tag.getValue()));
     return all;
+  }
+
+  private void putIfRoom(Map<String, String> tags, String name, String value) {
+    var with = new LinkedHashMap<>(tags);
+    with.put(name, value);
+    if (Tags.encode(with).length <= MAX_BYTES) {
+      tags.put(name, value);
+    } else if (omitted.add(name)) {
+      LoggerFactory.getLogger("io.memberlist.spring.discovery")
+          .warn(
+              "Tag '{}' is not announced, because all tags together may take only {} bytes:"
+                  + " shorten it or 'memberlist.tags' to make room",
+              UntrustedText.escape(name),
+              MAX_BYTES);
+    }
   }
 
   /**

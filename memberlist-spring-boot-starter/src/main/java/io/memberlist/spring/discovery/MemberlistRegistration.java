@@ -3,6 +3,7 @@ package io.memberlist.spring.discovery;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.NodeTags;
+import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
@@ -72,8 +73,13 @@ public final class MemberlistRegistration implements Registration, AopInfrastruc
         .orElseGet(() -> URI.create((isSecure() ? "https://" : "http://") + getHost()));
   }
 
+  /**
+   * Returns a live view of the {@linkplain MemberlistServiceInstance#getMetadata metadata}. A
+   * change to it is announced at once, or when the node starts. An entry for which the tags have no
+   * room is left out, with a warning.
+   */
   @Override
   public Map<String, String> getMetadata() {
-    return instance().map(ServiceInstance::getMetadata).orElseGet(tags::application);
+    return new RegistrationMetadata(tags, () -> ServiceAnnouncement.broadcast(memberlist));
   }
 }

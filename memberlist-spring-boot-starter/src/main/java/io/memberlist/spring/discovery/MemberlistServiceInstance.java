@@ -76,7 +76,8 @@ public final class MemberlistServiceInstance implements ServiceInstance {
     return new MemberlistServiceInstance(node, source, serviceId, uri, metadata);
   }
 
-  private static Map<String, String> metadata(Map<String, String> tags) {
+  /** Returns the metadata of an instance that has these tags. */
+  static Map<String, String> metadata(Map<String, String> tags) {
     var metadata = new TreeMap<>(tags);
     metadata.keySet().removeIf(name -> name.startsWith("boot."));
     MANAGEMENT_METADATA.forEach(
