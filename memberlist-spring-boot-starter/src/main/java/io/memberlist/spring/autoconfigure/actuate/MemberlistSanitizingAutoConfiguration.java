@@ -2,12 +2,14 @@ package io.memberlist.spring.autoconfigure.actuate;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.config.YieldsName;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -17,12 +19,14 @@ import org.springframework.core.env.ConfigurableEnvironment;
  */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnClass(SanitizingFunction.class)
+@Import(YieldsName.Registrar.class)
 public final class MemberlistSanitizingAutoConfiguration {
 
   @Bean
   @Lazy
-  @ConditionalOnMissingBean(name = "memberlistSanitizingFunction")
-  SanitizingFunction memberlistSanitizingFunction(
+  @ConditionalOnMissingBean
+  @YieldsName
+  KeySanitizer memberlistSanitizingFunction(
       ConfigurableEnvironment environment, ObjectProvider<Memberlist> nodes) {
     return new KeySanitizer(environment, nodes);
   }

@@ -2,6 +2,7 @@ package io.memberlist.spring.autoconfigure.cluster;
 
 import io.memberlist.channel.Gap;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.autoconfigure.metrics.MemberlistMetricsAutoConfiguration;
 import io.memberlist.spring.cluster.CacheEvictions;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Meter;
@@ -16,12 +17,6 @@ import org.springframework.beans.factory.BeanFactory;
 /** Registers the meters of shared caches, and removes them when the context closes. */
 final class CacheMeters implements MeterBinder, AutoCloseable {
 
-  /**
-   * Name of the bean for the other cluster meters. Excluding or replacing that bean disables the
-   * cache meters too.
-   */
-  static final String CLUSTER_METERS = "memberlistClusterMetrics";
-
   private final BeanFactory beans;
   private final Map<Meter, MeterRegistry> meters = new ConcurrentHashMap<>();
 
@@ -32,7 +27,9 @@ final class CacheMeters implements MeterBinder, AutoCloseable {
   @Override
   public void bindTo(MeterRegistry registry) {
     var evictions = beans.getBeanProvider(CacheEvictions.class).getIfUnique();
-    if (evictions == null || !beans.containsBean(CLUSTER_METERS)) {
+    // Excluding the auto-configuration of the other meters disables these too.
+    if (evictions == null
+        || !beans.containsBean(MemberlistMetricsAutoConfiguration.class.getName())) {
       return;
     }
     var tags = commonTags();

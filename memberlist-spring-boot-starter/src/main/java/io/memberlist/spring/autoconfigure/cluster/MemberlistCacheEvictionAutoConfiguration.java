@@ -129,7 +129,6 @@ public final class MemberlistCacheEvictionAutoConfiguration {
   @Order(1)
   @ConditionalOnClass(MeterBinder.class)
   @ConditionalOnBean(CacheEvictions.class)
-  @ConditionalOnMissingBean(name = CacheMeters.CLUSTER_METERS)
   static class EvictionMeters {
 
     @Bean

@@ -4,6 +4,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.internal.config.YieldsName;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -13,15 +14,18 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /** Auto-configuration that binds the node's meters to every registry. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnClass({MeterRegistry.class, MeterBinder.class})
 @ConditionalOnBean({Memberlist.class, MemberlistAutoConfiguration.class})
+@Import(YieldsName.Registrar.class)
 public final class MemberlistMetricsAutoConfiguration {
 
   @Bean
-  @ConditionalOnMissingBean(name = "memberlistMetrics")
+  @ConditionalOnMissingBean
+  @YieldsName
   NodeMeters memberlistMetrics(
       ListableBeanFactory beans,
       MemberlistProperties properties,
@@ -34,7 +38,8 @@ public final class MemberlistMetricsAutoConfiguration {
   }
 
   @Bean
-  @ConditionalOnMissingBean(name = "memberlistClusterMetrics")
+  @ConditionalOnMissingBean
+  @YieldsName
   ClusterMeters memberlistClusterMetrics(
       ListableBeanFactory beans, MemberlistProperties properties) {
     return new ClusterMeters(beans, properties.getMetricLabels());

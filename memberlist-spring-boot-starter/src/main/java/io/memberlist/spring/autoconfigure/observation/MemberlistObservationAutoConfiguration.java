@@ -3,6 +3,7 @@ package io.memberlist.spring.autoconfigure.observation;
 import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.NodeDecorator;
+import io.memberlist.spring.internal.config.YieldsName;
 import io.memberlist.spring.observation.JoinObservation;
 import io.memberlist.spring.observation.LeaveObservation;
 import io.memberlist.spring.observation.ObservedMemberlist;
@@ -15,6 +16,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Auto-configuration for observing joins, leaves and reliable sends. */
@@ -26,17 +28,22 @@ import org.springframework.util.function.SingletonSupplier;
     })
 @ConditionalOnClass(ObservationRegistry.class)
 @ConditionalOnBean({ObservationRegistry.class, MemberlistAutoConfiguration.class})
+@Import(YieldsName.Registrar.class)
 public final class MemberlistObservationAutoConfiguration {
 
   MemberlistObservationAutoConfiguration() {}
+
+  /** Has a type of its own, so that other decorators do not replace it. */
+  interface ObservingDecorator extends NodeDecorator {}
 
   /**
    * Looks up its dependencies lazily, because the registry's handlers may depend on the node, and
    * most applications observe nothing during startup.
    */
   @Bean
-  @ConditionalOnMissingBean(name = "memberlistObservation")
-  NodeDecorator memberlistObservation(
+  @ConditionalOnMissingBean
+  @YieldsName
+  ObservingDecorator memberlistObservation(
       ObjectProvider<ObservationRegistry> registry,
       ObjectProvider<JoinObservation.Convention> join,
       ObjectProvider<LeaveObservation.Convention> leave,

@@ -100,6 +100,6 @@ class CacheEvictionAutoConfigurationTest {
     runner
         .withUserConfiguration(All.class)
         .withBean("memberlistClusterMetrics", MeterBinder.class, () -> registry -> {})
-        .run(context -> assertThat(hasCacheMeters(context)).isFalse());
+        .run(context -> assertThat(hasCacheMeters(context)).isTrue());
   }
 }

@@ -172,10 +172,20 @@ class MetersTest {
   }
 
   @Test
-  void aBinderOfTheApplicationReplacesOurs() {
+  void beansOfTheApplicationWithOurNamesReplaceNoMeters() {
     runner
-        .withBean("memberlistMetrics", MeterBinder.class, () -> target -> {})
-        .run(context -> assertThat(context).doesNotHaveBean(NodeMeters.class));
+        .withBean("memberlistMetrics", MeterBinder.class, () -> target -> target.counter("own"))
+        .withBean("memberlistClusterMetrics", Object.class)
+        .run(
+            context -> {
+              context.getBeanProvider(MeterBinder.class).forEach(binder -> binder.bindTo(registry));
+
+              assertThat(names(registry)).contains("own", "memberlist.members");
+              assertThat(context).hasSingleBean(ClusterMeters.class);
+            });
+    assertThat(names(registry))
+        .as("once the context is closed")
+        .doesNotContain("memberlist.members");
   }
 
   @Test
