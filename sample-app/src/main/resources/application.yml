@@ -13,6 +13,8 @@ memberlist:
   # Turns off the instant detection of a killed process, so that you can watch each step of
   # normal failure detection.
   detection.crash-evidence: false
+  # Carries the chat to the browsers of the other instances.
+  websocket.enabled: true
   ui:
     enabled: true
     path: /

@@ -22,11 +22,9 @@ function show(line) {
   lines.children[KEPT]?.remove();
 }
 
-function ready({ name, relayed }) {
+function ready({ name }) {
   document.title = `Chat on ${name}`;
-  status.textContent = relayed
-    ? `Connected to ${name}. The browsers of all instances hear you.`
-    : `Connected to ${name}. Only its own browsers hear you: start all instances with the same memberlist.secret-key.`;
+  status.textContent = `Connected to ${name}. The browsers of all instances hear you.`;
   button.disabled = false;
 }
 

@@ -18,11 +18,6 @@ public final class RunNowException extends RuntimeException {
     /** A run of the job is in progress. */
     ALREADY_RUNNING,
     /**
-     * The job's instance takes no orders from others, because anybody could send them. In Spring,
-     * it has neither a key nor {@code memberlist.trusted-network=true}.
-     */
-    NOT_TRUSTED,
-    /**
      * The job's instance or this one went away before the outcome was known. That includes 30 s
      * without a sign of life from the job's instance, so the job may still be running there.
      */

@@ -27,7 +27,6 @@ class RunNowTest {
   private Stage stage;
   private Duration length = Duration.ofMillis(100);
   private Throwable failure;
-  private boolean trusted = true;
 
   private void start(long seed) {
     startWithoutRequests(seed);
@@ -63,8 +62,7 @@ class RunNowTest {
                     }
                   });
           return result;
-        },
-        () -> trusted);
+        });
   }
 
   private Job.Run outcomeOf(CompletableFuture<Job.Run> call) {
@@ -277,17 +275,6 @@ class RunNowTest {
     stage.line.get(1).memberlist().shutdown();
     assertThat(reasonOf(stopped)).isEqualTo(Reason.INSTANCE_GONE);
     assertThat(reasonOf(requests.get(1).runNow(JOB))).isEqualTo(Reason.NO_INSTANCE);
-  }
-
-  @ParameterizedTest
-  @MethodSource(SEEDS)
-  void withoutTrustOnlyTheJobsOwnInstanceCanStartIt(long seed) {
-    start(seed);
-    trusted = false;
-
-    assertThat(reasonOf(requests.get(1).runNow(JOB))).isEqualTo(Reason.NOT_TRUSTED);
-    assertThat(log).isEmpty();
-    assertThat(reasonOf(requests.get(0).runNow(JOB))).isNull();
   }
 
   @ParameterizedTest

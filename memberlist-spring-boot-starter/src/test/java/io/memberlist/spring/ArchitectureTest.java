@@ -86,6 +86,7 @@ class ArchitectureTest {
           "OwnerRouting",
           "ReadinessGroup",
           "SchedulerDecorator",
+          "Tripwire",
           "UiHub",
           "WorkerThreads");
 

@@ -8,8 +8,8 @@ import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerCo
 
 /**
  * Configures Spring's simple STOMP broker as for a single instance. Messages also reach the
- * browsers of other instances if {@code memberlist.websocket.enabled} is true; see {@link
- * ChatDefaults}.
+ * browsers of other instances, because {@code application.yml} sets {@code
+ * memberlist.websocket.enabled}.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableWebSocketMessageBroker

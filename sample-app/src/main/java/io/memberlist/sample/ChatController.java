@@ -1,7 +1,6 @@
 package io.memberlist.sample;
 
 import io.memberlist.Memberlist;
-import org.springframework.core.env.Environment;
 import org.springframework.messaging.handler.annotation.MessageMapping;
 import org.springframework.messaging.handler.annotation.SendTo;
 import org.springframework.messaging.simp.annotation.SubscribeMapping;
@@ -14,16 +13,13 @@ class ChatController {
   /** A chat message, with the instance that its author is connected to. */
   record Line(String instance, String text) {}
 
-  /** The name of this instance, and whether its chat includes the other instances. */
-  record Instance(String name, boolean relayed) {}
+  /** The name of this instance. */
+  record Instance(String name) {}
 
   private final Instance instance;
 
-  ChatController(Memberlist memberlist, Environment environment) {
-    instance =
-        new Instance(
-            memberlist.config().name(),
-            environment.getProperty(ChatDefaults.ENABLED, Boolean.class, false));
+  ChatController(Memberlist memberlist) {
+    instance = new Instance(memberlist.config().name());
   }
 
   @SubscribeMapping("/instance")

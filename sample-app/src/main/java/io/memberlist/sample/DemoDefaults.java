@@ -42,8 +42,6 @@ final class DemoDefaults implements EnvironmentPostProcessor {
       defaults.put("memberlist.bind-addr", LOOPBACK);
     }
     environment.getPropertySources().addLast(new MapPropertySource("demoDefaults", defaults));
-    var chat = ChatDefaults.of(Binder.get(environment)); // This reads the bind address set above.
-    environment.getPropertySources().addLast(new MapPropertySource("chatDefaults", chat));
   }
 
   private static boolean isLocal(String seed) {

@@ -3,11 +3,7 @@ package io.memberlist.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -60,31 +56,6 @@ class DemoDefaultsTest {
     assertThat(environment.getProperty("sample.demo-nodes")).isEqualTo("2");
     assertThat(environment.getProperty("server.address")).isEqualTo("0.0.0.0");
     assertThat(environment.getProperty("memberlist.bind-addr")).isEqualTo("127.0.0.1");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "sample.demo-nodes=4, true, true",
-    "memberlist.join.seeds=127.0.0.1:7946, true, true",
-    "memberlist.bind-addr=0.0.0.0, false,",
-    "memberlist.join.seeds=10.0.0.7, false,",
-    "sample.demo-nodes=0, false,",
-    "sample.demo-nodes=0 memberlist.secret-key=abc, true,",
-    "sample.demo-nodes=0 memberlist.encryption.keys[0]=abc, true,",
-    "sample.demo-nodes=0 memberlist.secret-key=abc memberlist.gossip-verify-incoming=false, false,",
-    "sample.demo-nodes=0 memberlist.trusted-network=true, true, true",
-    "memberlist.trusted-network=false, false, false"
-  })
-  void theChatSpansInstancesOnlyWhereOutsidersCannotWriteToIt(
-      String settings, String enabled, String trusted) {
-    var environment =
-        environment(
-            Stream.of(settings.split(" "))
-                .map(setting -> setting.split("="))
-                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1])));
-
-    assertThat(environment.getProperty("memberlist.websocket.enabled")).isEqualTo(enabled);
-    assertThat(environment.getProperty("memberlist.trusted-network")).isEqualTo(trusted);
   }
 
   /** A Serf cluster also needs the events switched off. */

@@ -10,7 +10,7 @@ import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.TestContextAnnotationUtils;
 
-/** Applies {@link Loopback} to the contexts of Spring tests, with the profiles of the test. */
+/** Applies {@link Loopback} to the contexts of Spring tests. */
 final class LoopbackContextCustomizerFactory implements ContextCustomizerFactory {
 
   @Override
@@ -26,7 +26,7 @@ final class LoopbackContextCustomizerFactory implements ContextCustomizerFactory
     @Override
     public void customizeContext(
         ConfigurableApplicationContext context, MergedContextConfiguration test) {
-      Loopback.apply(context, List.of(test.getActiveProfiles()), Map.of());
+      Loopback.apply(context, Map.of());
     }
   }
 }

@@ -41,6 +41,7 @@ class ProvidedSeedsTest {
         .withPropertyValues(
             "memberlist.name=lasting",
             "memberlist.test.seed=1",
+            "memberlist.trusted-network=true",
             "memberlist.join.fail-fast=true",
             "memberlist.leave.propagation-delay=0");
   }

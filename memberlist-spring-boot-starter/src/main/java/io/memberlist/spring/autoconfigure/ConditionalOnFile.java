@@ -37,7 +37,10 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
      * can override a path.
      */
     static boolean isNamed(Environment environment, String property) {
-      return !environment.getProperty(property, "false").equalsIgnoreCase("false");
+      // Unlike getProperty, this tolerates a variable that is set only in production.
+      return !environment
+          .resolvePlaceholders("${" + property + ":false}")
+          .equalsIgnoreCase("false");
     }
   }
 }

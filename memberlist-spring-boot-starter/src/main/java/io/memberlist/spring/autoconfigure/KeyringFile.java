@@ -4,6 +4,7 @@ import io.memberlist.Internal;
 import io.memberlist.Keyring;
 import io.memberlist.SettingText;
 import io.memberlist.internal.file.WholeFile;
+import io.memberlist.spring.internal.config.TestMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,9 +46,21 @@ public final class KeyringFile {
    * Returns the configured file, or null if the property is not set. As elsewhere in Spring Boot, a
    * path without a scheme refers to the file system; the classpath is only a fallback.
    *
+   * <p>In a test, a file that exists only in production counts as not set.
+   *
    * @throws InvalidMemberlistKeyException if the property is set but empty
    */
   public static @Nullable KeyringFile of(MemberlistProperties properties, Environment environment) {
+    if (!TestMode.isOn(environment)) {
+      return configured(properties, environment);
+    }
+    var text = environment.resolvePlaceholders("${" + PROPERTY + ":}");
+    var file = text.isBlank() || text.contains("${") ? null : configured(properties, environment);
+    return file != null && file.resource.exists() ? file : null;
+  }
+
+  private static @Nullable KeyringFile configured(
+      MemberlistProperties properties, Environment environment) {
     var text = MemberlistConfigProperties.plain(environment.getProperty(PROPERTY));
     if (text != null && text.isEmpty()) {
       throw new InvalidMemberlistKeyException(

@@ -48,9 +48,9 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   private boolean standalone;
 
   /**
-   * Whether your network already ensures that only members can reach the gossip port. If true, the
-   * WebSocket relay, Spring Cloud Bus, cluster requests, runNow and the status reports between
-   * instances work without an encryption key.
+   * Whether your network already ensures that only members can reach the gossip port. If false, a
+   * node that accepts unencrypted messages listens on loopback only, and does not start if its
+   * settings point at other machines.
    */
   private boolean trustedNetwork;
 

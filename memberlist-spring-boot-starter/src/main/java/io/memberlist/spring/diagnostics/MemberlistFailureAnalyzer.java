@@ -15,6 +15,7 @@ import io.memberlist.TransportBindException;
 import io.memberlist.spring.autoconfigure.InvalidMemberlistKeyException;
 import io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException;
 import io.memberlist.spring.autoconfigure.NotEnoughSeedsException;
+import io.memberlist.spring.internal.lifecycle.UnprotectedNodeException;
 import io.memberlist.transport.Address;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
@@ -66,6 +67,8 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
         return properties(properties);
       } else if (cause instanceof InvalidMemberlistKeyException key) {
         return key(key);
+      } else if (cause instanceof UnprotectedNodeException open) {
+        return new FailureAnalysis(open.description(), open.action(), open);
       } else if (cause instanceof AddressNotAllowedException address) {
         return addressNotAllowed(address);
       } else if (cause instanceof NoAdvertiseAddressException none) {

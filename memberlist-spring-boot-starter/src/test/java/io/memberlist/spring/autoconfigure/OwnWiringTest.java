@@ -1,7 +1,6 @@
 package io.memberlist.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -276,7 +275,6 @@ class OwnWiringTest {
   void theDelegatesOfTheStarterAreNotReported(@TempDir Path folder) {
     AllFeatures.start(
             OwnConfig.class,
-            "memberlist.trusted-network=true",
             "memberlist.encryption.rotation.enabled=false",
             "memberlist.rejoin.peers-file=" + folder.resolve("peers"))
         .close();
@@ -311,34 +309,5 @@ class OwnWiringTest {
   void aBeanThatThrowsDoesNotStopTheStart() {
     assertThat(warningsOf(application(OwnNode.class, OwnConfig.class, FailingDetails.class)))
         .isEmpty();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"memberlist.secret-key", "memberlist.encryption.keys[0]"})
-  void aFeatureThatDemandsAKeySaysThatItDoesNotReachTheNode(String property) {
-    failToAnswerRequests(OwnConfig.class, property + "=" + AllFeatures.KEY);
-
-    assertThat(output)
-        .contains(
-            property.replace("[0]", ""),
-            "does not reach the node",
-            "Config bean 'memberlistConfig'",
-            REMEDY)
-        .doesNotContain("(not set)", AllFeatures.KEY);
-  }
-
-  @Test
-  void aKeyThatIsMissingIsStillReportedAsNotSet() {
-    failToAnswerRequests(OwnConfig.class, "memberlist.label=shop");
-
-    assertThat(output).contains("secret-key = (not set)").doesNotContain("does not reach");
-  }
-
-  private static void failToAnswerRequests(Class<?> beans, String property) {
-    assertThatThrownBy(
-            () ->
-                TestApplication.startWithoutWeb(
-                    List.of(beans, AllFeatures.Requests.class), property))
-        .hasRootCauseInstanceOf(InvalidMemberlistPropertyException.class);
   }
 }

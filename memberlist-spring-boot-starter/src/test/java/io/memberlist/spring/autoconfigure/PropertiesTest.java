@@ -119,7 +119,8 @@ class PropertiesTest {
             base.name("n").withImprovements().deadNodeReclaimTime(Duration.ofSeconds(10)).build());
 
     runner
-        .withPropertyValues("memberlist.preset=" + preset, "memberlist.name=n")
+        .withPropertyValues(
+            "memberlist.trusted-network=true", "memberlist.preset=" + preset, "memberlist.name=n")
         .run(
             context ->
                 assertThat(settings(context.getBean(Config.class)))

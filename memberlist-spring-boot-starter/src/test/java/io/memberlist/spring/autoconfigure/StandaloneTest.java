@@ -43,9 +43,13 @@ class StandaloneTest {
       strings = {
         "secret-key=${UNSET_KEY}",
         "secret-key=${UNSET_KEY:}",
-        "encryption.keys=${UNSET_KEY},${UNSET_OLD_KEY}"
+        "encryption.keys=${UNSET_KEY},${UNSET_OLD_KEY}",
+        "encryption.keyring-file=only/in/production.json",
+        "encryption.keyring-file=classpath:only-in-production.json",
+        "encryption.keyring-file=${UNSET_FILE}",
+        "encryption.keyring-file=${UNSET_FILE:}"
       })
-  void aKeyWhoseVariableIsUnsetFailsOnlyOutsideOfTests(String key) {
+  void aKeyThatExistsOnlyInProductionFailsOnlyOutsideOfTests(String key) {
     var application = runner().withPropertyValues("memberlist." + key);
 
     application

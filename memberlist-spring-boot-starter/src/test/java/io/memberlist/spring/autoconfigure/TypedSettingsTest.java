@@ -113,6 +113,7 @@ class TypedSettingsTest {
     runner
         .withPropertyValues(
             "memberlist.bind-addr=",
+            "memberlist.trusted-network=true",
             "memberlist.advertise-addr=",
             "memberlist.advertise-port=",
             "memberlist.advertise-network=",

@@ -25,7 +25,10 @@ class UnannouncedTagsTest {
         .withConfiguration(AutoConfigurations.of(MemberlistAutoConfiguration.class))
         .withBean(NodeDecorator.class, () -> real -> cluster.add(real.config()).memberlist())
         .withPropertyValues(
-            "memberlist.name=a", "memberlist.tags.zone=east", "memberlist.leave.enabled=false")
+            "memberlist.name=a",
+            "memberlist.tags.zone=east",
+            "memberlist.leave.enabled=false",
+            "memberlist.trusted-network=true")
         .run(beans -> test.accept(beans.getBean(NodeTags.class), beans.getBean(Memberlist.class)));
   }
 

@@ -16,7 +16,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,7 +42,7 @@ import reactor.core.publisher.Mono;
 class RunNowTest {
 
   private static final String YEARLY = "0 0 2 1 1 *";
-  private static final String TRUSTED = "memberlist.trusted-network=true";
+
   private static final Duration LONG = Duration.ofSeconds(30);
 
   private static TestApplication worker;
@@ -104,27 +103,23 @@ class RunNowTest {
 
   @BeforeAll
   static void start() {
-    worker = worker(TRUSTED);
-    web = beside(worker, TRUSTED, "management.endpoint.memberlist.access=unrestricted");
+    worker = worker();
+    web = beside(worker, "management.endpoint.memberlist.access=unrestricted");
   }
 
-  private static TestApplication worker(String trust) {
+  private static TestApplication worker() {
     var started =
         TestApplication.startLean(
-            List.of(Jobs.class),
-            "memberlist.name=worker",
-            "memberlist.coordinator.settle-time=0",
-            trust);
+            List.of(Jobs.class), "memberlist.name=worker", "memberlist.coordinator.settle-time=0");
     await().atMost(LONG).until(coordinator(started)::isCoordinator);
     return started;
   }
 
-  private static TestApplication beside(TestApplication other, String trust, String more) {
+  private static TestApplication beside(TestApplication other, String more) {
     return TestApplication.startLean(
         "memberlist.name=web",
         "memberlist.join.seeds=" + other.seed(),
         "memberlist.join.fail-fast=true",
-        trust,
         more);
   }
 
@@ -183,22 +178,6 @@ class RunNowTest {
 
     assertThat(worker.post("/actuator/memberlist/jobs/plain", "{}").status()).isEqualTo(405);
     assertThat(jobs(worker).runs("plain")).hasValue(before);
-  }
-
-  @Test
-  void withoutAKeyOnlyTheJobsOwnInstanceCanStartIt(CapturedOutput output) {
-    var untrusted = "memberlist.trusted-network=false";
-    try (var open = worker(untrusted);
-        var caller = beside(open, untrusted, "spring.main.web-application-type=none")) {
-      var refusal = failureOf(coordinator(caller).runNow("plain"));
-
-      assertThat(refusal.reason()).isEqualTo(RunNowException.Reason.NOT_TRUSTED);
-      assertThat(refusal)
-          .hasMessageContainingAll("memberlist.secret-key", "trusted-network", "three restarts");
-      assertThat(output).containsPattern("WARN.*" + Pattern.quote(refusal.getMessage()));
-      assertThat(jobs(open).runs("plain")).hasValue(0);
-      assertThat(coordinator(open).runNow("plain").join().instance()).isEqualTo("worker");
-    }
   }
 
   @Test
@@ -302,7 +281,6 @@ class RunNowTest {
   private static TestApplication exporting(String name, String cron, String seeds) {
     return TestApplication.start(
         List.of(Scheduling.class, Export.class),
-        TRUSTED,
         "spring.main.web-application-type=none",
         "memberlist.coordinator.settle-time=0",
         "memberlist.name=" + name,

@@ -40,6 +40,24 @@ class FailureAnalysisTest extends StartFailures {
   private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";
 
   @Test
+  void seedsOnOtherMachinesWithoutAKey(CapturedOutput output) {
+    var printed = start(output, "memberlist.bind-addr=", "memberlist.join.seeds=orders.invalid");
+
+    assertThat(printed.description())
+        .startsWith(
+            "The memberlist node has no key, but is set up for several machines:"
+                + " 'memberlist.join.seeds' has orders.invalid.");
+    assertThat(output.getAll())
+        .containsSubsequence(
+            "Action:",
+            "on all instances, including any without seeds",
+            "'openssl rand -base64 32'",
+            "'memberlist.secret-key'",
+            "'memberlist.trusted-network=true'",
+            "already running without a key needs the second");
+  }
+
+  @Test
   void thePortIsInUse(CapturedOutput output) throws IOException {
     try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
@@ -62,7 +80,12 @@ class FailureAnalysisTest extends StartFailures {
 
   @Test
   void anIpv6AddressThatIsNotOfThisMachineHasBracketsBeforeItsPort(CapturedOutput output) {
-    var printed = start(output, "memberlist.bind-addr=2001:db8:0::5", "memberlist.bind-port=7999");
+    var printed =
+        start(
+            output,
+            "memberlist.bind-addr=2001:db8:0::5",
+            "memberlist.bind-port=7999",
+            "memberlist.trusted-network=true");
 
     assertThat(printed.description())
         .startsWith("Memberlist node could not bind to [2001:db8::5]:7999: ");
@@ -72,7 +95,12 @@ class FailureAnalysisTest extends StartFailures {
   @Test
   @DefaultLocale("fa-IR")
   void portsAreShownAsTheyAreConfiguredInEveryLanguage(CapturedOutput output) {
-    var printed = start(output, "memberlist.bind-addr=203.0.113.9", "memberlist.bind-port=7999");
+    var printed =
+        start(
+            output,
+            "memberlist.bind-addr=203.0.113.9",
+            "memberlist.bind-port=7999",
+            "memberlist.trusted-network=true");
 
     assertThat(printed.description())
         .startsWith("Memberlist node could not bind to 203.0.113.9:7999: ");
@@ -84,7 +112,12 @@ class FailureAnalysisTest extends StartFailures {
         catchThrowable(() -> new ServerSocket(0, 1, InetAddress.getByName("203.0.113.9")).close())
             .getMessage();
 
-    var printed = start(output, "memberlist.bind-addr=203.0.113.9", "memberlist.bind-port=7999");
+    var printed =
+        start(
+            output,
+            "memberlist.bind-addr=203.0.113.9",
+            "memberlist.bind-port=7999",
+            "memberlist.trusted-network=true");
 
     assertThat(printed.description())
         .startsWith("Memberlist node could not bind to 203.0.113.9:7999: " + systemsReason)

@@ -37,7 +37,6 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.mock.env.MockEnvironment;
 import org.springframework.util.unit.DataSize;
 import reactor.core.publisher.Flux;
 
@@ -46,7 +45,7 @@ class HandlersTest {
 
   @Test
   void anApplicationThatNeitherAsksNorAnswersNeedsNoKeyAndCreatesNothing() {
-    Shop.WITHOUT_KEY.run(
+    Shop.RUNNER.run(
         context -> {
           assertThat(context.getBeanFactory().getSingletonNames())
               .contains("memberlist")
@@ -102,9 +101,8 @@ class HandlersTest {
 
   @Test
   void proxiedLazyAndScopedBeansAnswerThroughTheirProxies() {
-    Shop.WITHOUT_KEY
+    Shop.RUNNER
         .withUserConfiguration(Proxied.class)
-        .withPropertyValues("memberlist.trusted-network=true")
         .run(
             context -> {
               var requests = context.getBean(ClusterRequests.class);
@@ -114,18 +112,6 @@ class HandlersTest {
               assertThat(requests.askAll(new Survey()).join().values()).containsValue(2);
               assertThat(requests.askAll(new Confirm(false)).join().isComplete()).isTrue();
             });
-  }
-
-  @Test
-  void withoutAKeyTheStartFailsAndNamesTheWaiver() {
-    Shop.WITHOUT_KEY
-        .withBean(Counting.class)
-        .run(
-            context ->
-                assertThat(context.getStartupFailure())
-                    .rootCause()
-                    .hasMessageContainingAll(
-                        "call the methods", "memberlist.trusted-network=true"));
   }
 
   @Test
@@ -224,8 +210,6 @@ class HandlersTest {
             .orElseThrow();
     var bean = proxy(new Wrong(), call -> call.proceed());
     try (var context = new GenericApplicationContext()) {
-      context.setEnvironment(
-          new MockEnvironment().withProperty("memberlist.trusted-network", "true"));
       context.registerBean(MemberlistProperties.class);
       context.refresh();
       var node = Memberlist.of(Config.lan().name("a").build());

@@ -18,7 +18,7 @@ import reactor.core.publisher.Mono;
 /** An application with a handler of each shape. */
 class Shop {
 
-  static final ApplicationContextRunner WITHOUT_KEY =
+  static final ApplicationContextRunner RUNNER =
       new ApplicationContextRunner()
           .withConfiguration(
               AutoConfigurations.of(
@@ -34,9 +34,6 @@ class Shop {
               "memberlist.leave.propagation-delay=0",
               "memberlist.ownership.takeover-delay=0",
               "memberlist.requests.timeout=30s");
-
-  static final ApplicationContextRunner RUNNER =
-      WITHOUT_KEY.withPropertyValues("memberlist.secret-key=MDEyMzQ1Njc4OWFiY2RlZg==");
 
   record Price(String sku, BigDecimal amount) {}
 

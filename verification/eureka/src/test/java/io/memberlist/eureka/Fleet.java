@@ -66,7 +66,10 @@ final class Fleet implements AutoCloseable {
     var settings = registry.clientOf(server);
     if (registry == Registry.MEMBERS) {
       settings =
-          "memberlist.join.seeds=" + running.get(0).address() + "," + running.get(1).address();
+          "memberlist.trusted-network=true\nmemberlist.join.seeds="
+              + running.get(0).address()
+              + ","
+              + running.get(1).address();
     } else {
       registry.startServer(server);
       server.awaitReady();

@@ -14,7 +14,6 @@ class SampleAotTest {
 
   private static final Path JAR = Path.of("..", "..", "sample-app", "target", "sample-app.jar");
 
-  /** The chat's relay was on in the build, and would refuse a network that is not trusted. */
   @Test
   void theSampleStartsFromWhatWasProcessedAheadOfTime() {
     if (!"required".equals(System.getProperty("externals"))) {
@@ -23,10 +22,7 @@ class SampleAotTest {
     try (var seed = Applications.seed();
         var application =
             Applications.start(
-                JAR,
-                seed,
-                List.of("-Dspring.aot.enabled=true"),
-                List.of("--server.port=0", "--memberlist.trusted-network=false"))) {
+                JAR, seed, List.of("-Dspring.aot.enabled=true"), List.of("--server.port=0"))) {
       Applications.awaitMember(seed, application);
       Await.until(
           () -> "the sample to tell, which says:\n" + application.log(),

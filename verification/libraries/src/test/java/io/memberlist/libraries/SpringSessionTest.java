@@ -77,15 +77,13 @@ class SpringSessionTest {
                 .run();
         var b = Instances.named("b").properties(Instances.joining(a)).run()) {
       await().until(() -> b.getBean(Memberlist.class).numMembers() == 2);
-      // Without a key, there is always some advice once the instances have met.
-      await().until(() -> advice(a).contains("memberlist.advice.encryption"));
+      // The advice ends with this note once the instances have met.
+      await().until(() -> advice(a).contains("The advice cannot see"));
 
       var session = get(a, "/login");
 
       assertThat(a.getBean(Listener.class).sessions).containsExactly(session);
-      assertThat(advice(a))
-          .contains("memberlist.advice.encryption")
-          .doesNotContain("memberlist.advice.sessions");
+      assertThat(advice(a)).doesNotContain("memberlist.advice.sessions");
     }
   }
 

@@ -24,13 +24,6 @@ public final class RunFailures {
           case NO_INSTANCE ->
               "No instance can run the job '%s' at the moment. Try again once one has taken it";
           case ALREADY_RUNNING -> "The job '%s' is already running on %s";
-          case NOT_TRUSTED ->
-              "The job '%s' is on %s, which starts no job for another instance, because anybody who"
-                  + " reaches its gossip port could ask. Give all instances a memberlist.secret-key"
-                  + " and leave memberlist.gossip-verify-incoming on, or set"
-                  + " memberlist.trusted-network=true if only members can reach the port. Adding a"
-                  + " key in one rolling restart splits the cluster, so stop all instances, or"
-                  + " switch encryption on in three restarts";
           case INSTANCE_GONE ->
               "The outcome of the job '%s' is unknown, because %s has gone away. The job may have"
                   + " run wholly, partly or not at all";

@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,7 +75,6 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
   private final Channel channel;
   private final Election election;
   private final BiFunction<String, Turn, CompletableFuture<Job.Run>> jobs;
-  private final BooleanSupplier trusted;
   private final Set<Call> calls = ConcurrentHashMap.newKeySet();
   private final Set<CompletableFuture<Boolean>> pauses = ConcurrentHashMap.newKeySet();
 
@@ -84,13 +82,11 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
       Memberlist node,
       Channel channel,
       Election election,
-      BiFunction<String, Turn, CompletableFuture<Job.Run>> jobs,
-      BooleanSupplier trusted) {
+      BiFunction<String, Turn, CompletableFuture<Job.Run>> jobs) {
     this.node = node;
     this.channel = channel;
     this.election = election;
     this.jobs = jobs;
-    this.trusted = trusted;
   }
 
   /**
@@ -98,18 +94,16 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
    *
    * @param jobs starts the named job locally without blocking, and closes the given {@link Turn}
    *     (the permission for one run) when the job ends
-   * @param trusted whether only members can send to the node; if not, remote requests are refused
    */
   public static RunRequests open(
       Memberlist node,
       Election election,
-      BiFunction<String, Turn, CompletableFuture<Job.Run>> jobs,
-      BooleanSupplier trusted) {
+      BiFunction<String, Turn, CompletableFuture<Job.Run>> jobs) {
     return Channel.open(
         node,
         "memberlist.run-now" + (election.name().isEmpty() ? "" : "." + election.name()),
         channel -> {
-          var requests = new RunRequests(node, channel, election, jobs, trusted);
+          var requests = new RunRequests(node, channel, election, jobs);
           channel.watch(requests);
           return requests;
         });
@@ -153,11 +147,7 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
     }
   }
 
-  /**
-   * Asks the given instance to run the job. The local instance is called directly, because it would
-   * refuse even its own request message if the network is not {@link #trusted}: on such a network,
-   * anybody could forge the sender's name.
-   */
+  /** Asks the given instance to run the job. The local instance is called directly. */
   private void send(Call call, String instance) {
     if (instance.equals(node.config().name())) {
       var unused =
@@ -218,10 +208,6 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
 
   private void answer(String caller, RunMessage request) {
     long id = request.id();
-    if (!trusted.getAsBoolean()) {
-      tell(caller, new RunMessage(RunMessage.REFUSED, id, Reason.NOT_TRUSTED.name()));
-      return;
-    }
     var answered =
         runHere(request.text())
             .handle(

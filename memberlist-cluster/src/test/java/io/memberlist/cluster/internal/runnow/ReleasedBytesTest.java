@@ -37,8 +37,8 @@ class ReleasedBytesTest {
   @Test
   void aRefusal() {
     assertReleased(
-        new RunMessage(RunMessage.REFUSED, 7, Reason.NOT_TRUSTED.name()),
-        "040000000000000007000b4e4f545f54525553544544" + NO_RUN);
+        new RunMessage(RunMessage.REFUSED, 7, Reason.UNKNOWN_JOB.name()),
+        "040000000000000007000b554e4b4e4f574e5f4a4f42" + NO_RUN);
   }
 
   /** The release ignores what follows a message, so that is where new fields go. */

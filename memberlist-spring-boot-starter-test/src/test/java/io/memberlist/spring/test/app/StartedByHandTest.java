@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.InvalidMemberlistKeyException;
+import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.SeedProvider;
 import io.memberlist.spring.autoconfigure.Seeds;
 import io.memberlist.spring.internal.config.TestMode;
@@ -13,14 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.context.annotation.Bean;
 
 /** The test starter also acts on an application that a test starts by hand. No node is started. */
 class StartedByHandTest {
@@ -67,33 +67,65 @@ class StartedByHandTest {
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "orders.invalid,            unrelated=1,                  1",
-    "a/former+192.0.2.1:7946,   unrelated=1,                  1",
-    "a/former+127.0.0.1:7946,   unrelated=1,                  0",
-    "localhost:7946,            unrelated=1,                  0",
-    "orders.invalid,            memberlist.test.network=true, 0",
-    "orders.invalid,            memberlist.test.peers=2,      0",
-    "orders.invalid,            memberlist.standalone=true,   0"
-  })
-  @ExtendWith(OutputCaptureExtension.class)
-  void providedSeedsBeyondLoopbackAreWarnedOfOnce(
-      String seed, String property, int warnings, CapturedOutput output) throws IOException {
-    SeedProvider provider = () -> List.of(seed);
-    try (var context =
-        application()
-            .initializers(each -> each.getBeanFactory().registerSingleton("provider", provider))
-            .run("--" + property)) {
-      var seeds = context.getBean(Seeds.class);
-
-      assertThat(seeds.forJoin().contains(seed)).isEqualTo(!property.contains("standalone"));
-      assertThat(seeds.get()).isEqualTo(seeds.forJoin());
+  /** Has no annotation, so that other tests of this package do not find it. */
+  static class SeedBeans {
+    @Bean
+    SeedProvider provider() {
+      return () -> List.of("provided.invalid");
     }
 
-    assertThat(output.getAll().lines().filter(line -> line.contains("join real instances")))
-        .hasSize(warnings)
-        .allMatch(line -> line.contains("memberlist.standalone=true"));
+    @Bean
+    static MemberlistConnectionDetails details() {
+      return () -> List.of("details.invalid");
+    }
+  }
+
+  @TestConfiguration(proxyBeanMethods = false)
+  static class SeedBeansOfTheTest {
+    @Bean
+    static SeedProvider providerOfTheTest() {
+      return () -> List.of("provided.invalid");
+    }
+
+    @Bean
+    MemberlistConnectionDetails detailsOfTheTest() {
+      return () -> List.of("details.invalid");
+    }
+  }
+
+  @Test
+  void theApplicationsSeedBeansCountAsAbsent() throws IOException {
+    try (var context = application().sources(SeedBeans.class).run()) {
+      assertThat(context.getBean(Seeds.class).any()).isFalse();
+    }
+    try (var context =
+        application().sources(SeedBeans.class).run("--memberlist.join.seeds=own.invalid")) {
+      assertThat(context.getBean(Seeds.class).forJoin()).containsExactly("own.invalid");
+    }
+  }
+
+  @Test
+  void seedBeansCountIfTheTestDeclaresThemOrAsksForTheNetwork() throws IOException {
+    try (var declared = application().sources(SeedBeansOfTheTest.class).run();
+        var asked = application().sources(SeedBeans.class).run("--memberlist.test.network=true")) {
+      for (var context : List.of(declared, asked)) {
+        assertThat(context.getBean(Seeds.class).forJoin())
+            .containsExactly("details.invalid", "provided.invalid");
+      }
+    }
+  }
+
+  @Test
+  void aKeyringFileThatExistsOnlyInProductionGivesARandomKey() {
+    try (var context =
+        new SpringApplicationBuilder(TestedApplication.class)
+            .run(
+                "--memberlist.auto-startup=false",
+                "--memberlist.encryption.rotation.enabled=true",
+                "--memberlist.encryption.keyring-file=" + folder.resolve("keys.json"))) {
+      assertThat(context.getBean(Memberlist.class).keyring().orElseThrow().size()).isOne();
+    }
+    assertThat(folder).isEmptyDirectory();
   }
 
   @Test
@@ -104,21 +136,17 @@ class StartedByHandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "classes/application.yml,          unrelated=1,                          true,  1",
-    "classes/application-dev.yml,      unrelated=1,                          true,  1",
-    "build/resources/main/application.yml, unrelated=1,                      true,  1",
-    "build/resources/it/application.yml, unrelated=1,                        true,  0",
-    "test-classes/application.yml,     unrelated=1,                          true,  0",
-    "test-classes/application-dev.yml, unrelated=1,                          true,  0",
-    "classes/application.yml,          memberlist.join.seeds=localhost:7946, true,  0",
-    "classes/application.yml,          memberlist.test.network=true,         true,  0",
-    "classes/application.yml,          memberlist.join.seeds=,               false, 0",
-    "classes/application.yml,          memberlist.standalone=true,           false, 0"
+    "classes/application.yml,              unrelated=1,                          false",
+    "classes/application-dev.yml,          unrelated=1,                          false",
+    "build/resources/main/application.yml, unrelated=1,                          false",
+    "build/resources/it/application.yml,   unrelated=1,                          true",
+    "test-classes/application.yml,         unrelated=1,                          true",
+    "test-classes/application-dev.yml,     unrelated=1,                          true",
+    "classes/application.yml,              memberlist.join.seeds=localhost:7946, true",
+    "classes/application.yml,              memberlist.test.network=true,         true"
   })
-  @ExtendWith(OutputCaptureExtension.class)
-  void theSeedsOfAProfileInTheMainResourcesAreWarnedOfOnce(
-      String path, String property, boolean used, int warnings, CapturedOutput output)
-      throws IOException {
+  void theSeedsOfAProfileCountOnlyAmongTheResourcesOfTheTests(
+      String path, String property, boolean used) throws IOException {
     var file = folder.resolve(path);
     var resources = Files.createDirectories(file.getParent());
     var condition = path.contains("-dev") ? "" : "spring.config.activate.on-profile: dev\n";
@@ -136,8 +164,5 @@ class StartedByHandTest {
       assertThat(seeds.forJoin().contains("localhost:7946")).isEqualTo(used);
       assertThat(seeds.get()).isEqualTo(seeds.forJoin());
     }
-    assertThat(output.getAll().lines().filter(line -> line.contains("join real instances")))
-        .hasSize(warnings)
-        .allMatch(line -> line.contains("localhost:7946 in memberlist.join.seeds"));
   }
 }

@@ -73,7 +73,7 @@ final class JobOperations {
       case UNKNOWN_JOB -> EndpointException.NOT_FOUND;
       case NO_INSTANCE -> EndpointException.UNAVAILABLE;
       case ALREADY_RUNNING -> EndpointException.CONFLICT;
-      case NOT_TRUSTED, INSTANCE_GONE -> EndpointException.BAD_GATEWAY;
+      case INSTANCE_GONE -> EndpointException.BAD_GATEWAY;
     };
   }
 }

@@ -71,7 +71,7 @@ public final class MemberlistBusAutoConfiguration {
             : JacksonClusterEventCodec.ofApplication(context);
     var codec = new BusCodec(json, context.getBean(CONVERTER, MessageConverter.class));
     var destination = context.getBean(BusProperties.class).getDestination();
-    return new MemberlistBusBridge(node, context, destination, codec, consumer, matcher);
+    return new MemberlistBusBridge(node, destination, codec, consumer, matcher);
   }
 
   /**

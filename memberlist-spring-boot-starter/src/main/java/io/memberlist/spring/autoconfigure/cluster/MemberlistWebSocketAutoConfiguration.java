@@ -32,8 +32,7 @@ public final class MemberlistWebSocketAutoConfiguration {
 
   /**
    * Creates the relay, or returns null if it is disabled. The property is checked again here so
-   * that an AOT-built application can disable the relay at run time. Without an encryption key or a
-   * trusted network, the relay can prevent startup.
+   * that an AOT-built application can disable the relay at run time.
    */
   @Bean
   @Lazy(false)

@@ -35,9 +35,6 @@ public class MemberlistAdviceProperties {
    */
   private boolean broker = true;
 
-  /** Whether the advice reports a missing encryption key. */
-  private boolean encryption = true;
-
   /** Whether the advice reports a missing application name. */
   private boolean applicationName = true;
 
@@ -111,14 +108,6 @@ public class MemberlistAdviceProperties {
 
   public void setBroker(boolean broker) {
     this.broker = broker;
-  }
-
-  public boolean isEncryption() {
-    return encryption;
-  }
-
-  public void setEncryption(boolean encryption) {
-    this.encryption = encryption;
   }
 
   public boolean isApplicationName() {

@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.advice;
 
-import io.memberlist.Memberlist;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +43,6 @@ public final class Advice implements ApplicationListener<ContextRefreshedEvent> 
     }
   }
 
-  private final Memberlist node;
   private final ConfigurableApplicationContext context;
   private final Supplier<List<String>> unsharedCaches;
   private final Set<String> logged = new HashSet<>();
@@ -53,12 +51,8 @@ public final class Advice implements ApplicationListener<ContextRefreshedEvent> 
   private volatile boolean refreshed;
   private volatile boolean servletSessions;
 
-  public Advice(
-      Memberlist node,
-      ConfigurableApplicationContext context,
-      Supplier<List<String>> unsharedCaches) {
+  public Advice(ConfigurableApplicationContext context, Supplier<List<String>> unsharedCaches) {
     this.unsharedCaches = unsharedCaches;
-    this.node = node;
     this.context = context;
     refreshed = context.isRunning();
     context.addApplicationListener(this);
@@ -68,8 +62,7 @@ public final class Advice implements ApplicationListener<ContextRefreshedEvent> 
     try {
       var binder = Binder.get(context.getEnvironment());
       if (binder.bind(PREFIX + ".enabled", Boolean.class).orElseGet(() -> true)) {
-        checks =
-            new Checks(node, context, unsharedCaches, () -> servletSessions, this::logNewItems);
+        checks = new Checks(context, unsharedCaches, () -> servletSessions, this::logNewItems);
         logNewItems();
       }
     } catch (BindException e) {

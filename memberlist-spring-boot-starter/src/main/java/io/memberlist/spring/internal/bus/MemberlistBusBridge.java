@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.internal.NodeUser;
-import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.spring.internal.relay.Losses;
 import io.memberlist.spring.internal.relay.RelayChannel;
 import io.memberlist.spring.internal.status.FeatureStatus;
@@ -24,7 +23,6 @@ import org.springframework.cloud.bus.BusConsumer;
 import org.springframework.cloud.bus.ServiceMatcher;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 import org.springframework.cloud.bus.event.UnknownRemoteApplicationEvent;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.core.type.filter.AssignableTypeFilter;
@@ -51,10 +49,9 @@ public final class MemberlistBusBridge
   private final Losses losses = new Losses("Bus");
   private final RelayChannel channel;
 
-  /** Opens the channel, or fails startup if the node would accept messages from anybody. */
+  /** Opens the channel. */
   public MemberlistBusBridge(
       Memberlist node,
-      ConfigurableApplicationContext context,
       String destination,
       BusCodec codec,
       BusConsumer consumer,
@@ -64,9 +61,8 @@ public final class MemberlistBusBridge
     this.codec = codec;
     this.consumer = consumer;
     this.matcher = matcher;
-    var key = KeyRequirement.check(node, context, "change properties through Spring Cloud Bus");
     channel =
-        new RelayChannel(node, channelOf(destination), member -> true, key, losses, this::received);
+        new RelayChannel(node, channelOf(destination), member -> true, losses, this::received);
   }
 
   /**

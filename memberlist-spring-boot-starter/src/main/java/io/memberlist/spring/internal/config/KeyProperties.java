@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
@@ -66,7 +67,12 @@ record KeyProperties(
     return new KeyProperties(
         secret == null || secret.isEmpty() ? null : new SourcedKey(SECRET_KEY, secret),
         sourcedKeys(KEYS, properties.getEncryption().getKeys()),
-        secret != null ? SECRET_KEY : environment.containsProperty(KEYS) ? KEYS : null);
+        secret != null
+            ? SECRET_KEY
+            : Stream.of(KEYS, KeyringFile.PROPERTY)
+                .filter(environment::containsProperty)
+                .findFirst()
+                .orElse(null));
   }
 
   /**

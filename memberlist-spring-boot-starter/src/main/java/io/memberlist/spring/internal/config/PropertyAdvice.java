@@ -166,7 +166,7 @@ public final class PropertyAdvice {
               + " did you mean {}?",
           KeyLookalikes.masked(name),
           origin(source, name),
-          suggestions.isEmpty() || !suggestions.stream().allMatch(PropertyAdvice::takesKeys)
+          suggestions.isEmpty() || !suggestions.stream().allMatch(KeyLookalikes::isName)
               ? "memberlist.secret-key"
               : String.join(" or ", suggestions));
     } else {
@@ -176,10 +176,6 @@ public final class PropertyAdvice {
           origin(source, name),
           suggestions.isEmpty() ? "" : "; did you mean " + String.join(" or ", suggestions) + "?");
     }
-  }
-
-  private static boolean takesKeys(String property) {
-    return KeyLookalikes.isName(property) && !property.startsWith("memberlist.advice.");
   }
 
   /**

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Supplies random encryption keys in a test whose key variables are unset. The features that need a
- * key still work, and nobody outside this JVM can send to the node.
+ * Supplies random encryption keys in a test whose key variables are unset, or whose keyring file is
+ * missing. Nobody outside this JVM can then send to the node.
  */
 final class TestKeys {
 

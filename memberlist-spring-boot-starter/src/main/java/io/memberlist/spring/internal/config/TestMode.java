@@ -1,8 +1,5 @@
 package io.memberlist.spring.internal.config;
 
-import io.memberlist.SettingText;
-import java.util.List;
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
@@ -20,12 +17,6 @@ public final class TestMode {
 
   /** The number of simulated members, which the test starter sets for an in-memory cluster. */
   public static final String PEERS = "memberlist.test.peers";
-
-  /**
-   * The test starter sets this to the seeds if they come from a profile in the main resources. They
-   * may lead to real instances, so using one causes a warning.
-   */
-  public static final String PROFILE_SEEDS = "memberlist.test.profile-seeds";
 
   private static final String STANDALONE = "memberlist.standalone";
 
@@ -48,12 +39,9 @@ public final class TestMode {
         && !environment.containsProperty(PEERS);
   }
 
-  /** Returns the value of {@link #PROFILE_SEEDS}, split into entries and trimmed. */
-  public static List<String> profileSeeds(Environment environment) {
-    return SettingText.list(
-        Binder.get(environment)
-            .bind(PROFILE_SEEDS, Bindable.listOf(String.class))
-            .orElseGet(List::of));
+  /** Returns whether the test's cluster is in memory, where no other machine can reach it. */
+  public static boolean isInMemory(Environment environment) {
+    return isSet(environment, ENABLED) && environment.containsProperty(PEERS);
   }
 
   private static boolean isSet(Environment environment, String property) {

@@ -89,7 +89,7 @@ public final class JobRunner {
     this.alone = alone;
     this.context = context;
     decorator = new SchedulerDecorator(context == null ? null : context.getBeanFactory());
-    manualRuns = new ManualRuns(node, this, context == null ? null : context.getEnvironment());
+    manualRuns = new ManualRuns(node, this);
   }
 
   public Coordinator coordinator() {

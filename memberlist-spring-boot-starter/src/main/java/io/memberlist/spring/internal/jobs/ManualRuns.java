@@ -12,18 +12,13 @@ import io.memberlist.cluster.internal.runnow.RunFailures;
 import io.memberlist.cluster.internal.runnow.RunRequests;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.RateLimitedLog;
-import io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException;
-import io.memberlist.spring.internal.config.KeyRequirement;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.env.Environment;
-import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
@@ -38,18 +33,16 @@ public final class ManualRuns implements SmartLifecycle {
 
   private final Memberlist node;
   private final JobRunner runner;
-  private final @Nullable Environment environment;
   private final Map<String, Consumer<JobRun>> methods = new ConcurrentHashMap<>();
   private final Map<String, JobRun> running = new ConcurrentHashMap<>();
   private final RunRequests requests;
   private final RateLimitedLog refusals = RateLimitedLog.of(JobGuard.log, System::nanoTime);
   private volatile Set<String> switchedOff = Set.of();
 
-  ManualRuns(Memberlist node, JobRunner runner, @Nullable Environment environment) {
+  ManualRuns(Memberlist node, JobRunner runner) {
     this.node = node;
     this.runner = runner;
-    this.environment = environment;
-    requests = RunRequests.open(node, runner.election(), this::start, this::isTrusted);
+    requests = RunRequests.open(node, runner.election(), this::start);
   }
 
   void add(String job, Consumer<JobRun> method) {
@@ -184,20 +177,6 @@ public final class ManualRuns implements SmartLifecycle {
     var run = running.get(job);
     if (run != null) {
       run.closed.handle((outcome, failure) -> true).join();
-    }
-  }
-
-  /**
-   * Returns whether requests from other members can be trusted. Checked per request, because
-   * encryption keys can change.
-   */
-  private boolean isTrusted() {
-    try {
-      KeyRequirement.check(
-          node, environment != null ? environment : new StandardEnvironment(), "start jobs");
-      return true;
-    } catch (InvalidMemberlistPropertyException e) {
-      return false; // The requesting instance reports the reason and the remedy.
     }
   }
 

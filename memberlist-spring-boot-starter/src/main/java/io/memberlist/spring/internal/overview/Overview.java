@@ -3,7 +3,6 @@ package io.memberlist.spring.internal.overview;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.cluster.ManagedOwnership;
-import io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException;
 import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.event.NodeEvent;
@@ -12,7 +11,6 @@ import io.memberlist.spring.event.NodeUpdatedEvent;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.ApplicationInstances.Match;
 import io.memberlist.spring.internal.advice.Advice;
-import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.spring.internal.config.MockedNodes;
 import java.time.Instant;
 import java.util.HashMap;
@@ -74,7 +72,7 @@ public final class Overview
         context.getBeanNamesForType(MemberlistEventPublisher.class, true, false).length > 0;
     this.context = context;
     this.ownership = ownership;
-    advice = new Advice(node, context, unsharedCaches);
+    advice = new Advice(context, unsharedCaches);
     local = new LocalReport(node, context, ownership);
     failed = new FailedMembers(node);
     failed.update();
@@ -94,8 +92,8 @@ public final class Overview
   private final class ThisInstance implements ReportChannel.Local {
 
     @Override
-    public byte @Nullable [] answer(String key) {
-      return distrust() == null ? local.bytes(key) : null;
+    public byte[] answer(String key) {
+      return local.bytes(key);
     }
 
     @Override
@@ -205,21 +203,7 @@ public final class Overview
       var reason = channel == null ? "has no channel for asking" : "is not running";
       return "Only this instance is shown, because its node " + reason + ".";
     }
-    var distrust = distrust();
-    return distrust == null ? null : "Only this instance is shown. Otherwise " + distrust + ".";
-  }
-
-  /**
-   * Returns why received messages cannot be trusted, such as a missing encryption key, or null.
-   * Checked per query, because keys can change.
-   */
-  private @Nullable String distrust() {
-    try {
-      KeyRequirement.check(node, context, "read the jobs and settings of all instances");
-      return null;
-    } catch (InvalidMemberlistPropertyException e) {
-      return e.getViolations().get(0).reason();
-    }
+    return null;
   }
 
   /** Returns the node's time, or the system time if the node is stopped or has no channel. */

@@ -15,11 +15,6 @@ record Reply(Outcome outcome, @Nullable InstanceReport report) {
     SILENT,
     /** The member gives no overview: it has not opened the channel for this query. */
     TOO_OLD,
-    /**
-     * The instance refused to answer, because it accepts unencrypted messages and {@code
-     * memberlist.trusted-network} is false.
-     */
-    REFUSED,
     /** The instance could not encode its report, or the local instance could not decode it. */
     UNREADABLE
   }

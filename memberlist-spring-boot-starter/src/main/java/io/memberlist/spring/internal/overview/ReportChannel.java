@@ -21,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Requests reports from other instances, and answers their requests. It uses no traffic or timers
@@ -43,15 +42,14 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
   private static final byte QUESTION = 1;
 
   private static final byte REPORT = 2;
-  private static final byte REFUSAL = 3;
   private static final int HEADER_BYTES = 1 + Long.BYTES;
 
   /** This instance's side of the exchange. */
   @FunctionalInterface
   interface Local {
 
-    /** Returns the bytes of the report, or null to refuse. */
-    byte @Nullable [] answer(String key);
+    /** Returns the bytes of the report. */
+    byte[] answer(String key);
 
     /** Called when the member list changes, even if membership events are disabled. */
     default void membersChanged() {}
@@ -131,16 +129,14 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
     switch (message[0]) {
       case QUESTION -> answer(sender, id(message), new String(body, UTF_8));
       case REPORT -> replied(sender, id(message), () -> Reply.of(body));
-      case REFUSAL -> replied(sender, id(message), () -> Reply.without(Outcome.REFUSED));
-      default -> {} // Ignore message types of later versions.
+      default -> {} // Ignore message types of other versions.
     }
   }
 
   private void answer(String asker, long id, String key) {
     var report = local.answer(key);
     try {
-      channel.send(
-          asker, report == null ? message(REFUSAL, id, new byte[0]) : message(REPORT, id, report));
+      channel.send(asker, message(REPORT, id, report));
     } catch (IllegalStateException stopped) {
       // The node has stopped, so the requester will show this instance as silent.
     }

@@ -16,8 +16,7 @@ public final class Losses {
     TOO_LARGE,
     UNSENT,
     GAP,
-    UNREADABLE,
-    UNVERIFIED;
+    UNREADABLE;
 
     String tag() {
       return name().toLowerCase(Locale.ROOT);

@@ -7,7 +7,6 @@ import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
 import io.memberlist.channel.Refusal;
-import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.relay.Losses.Reason;
 import java.io.IOException;
@@ -16,10 +15,7 @@ import java.util.function.Predicate;
 import org.msgpack.core.MessagePackException;
 import org.slf4j.event.Level;
 
-/**
- * A relay's channel. It counts lost messages, and ignores received ones unless the {@link
- * KeyRequirement} is met.
- */
+/** A relay's channel, which counts lost messages. */
 public final class RelayChannel implements AutoCloseable {
 
   /** The callbacks that a relay implements to receive messages. */
@@ -45,17 +41,11 @@ public final class RelayChannel implements AutoCloseable {
 
   /** Opens the channel to the members that match the filter. */
   public RelayChannel(
-      Memberlist node,
-      String name,
-      Predicate<Node> filter,
-      KeyRequirement key,
-      Losses losses,
-      Receiver receiver) {
+      Memberlist node, String name, Predicate<Node> filter, Losses losses, Receiver receiver) {
     this.losses = losses;
     this.mocked = MockedNodes.isMock(node);
     this.channel =
-        MockedNodes.orStandIn(node)
-            .channel(name, new Handler(node, key, losses, receiver, receiving));
+        MockedNodes.orStandIn(node).channel(name, new Handler(node, losses, receiver, receiving));
     this.audience = channel.to(filter);
   }
 
@@ -87,21 +77,12 @@ public final class RelayChannel implements AutoCloseable {
     channel.close();
   }
 
-  private record Handler(
-      Memberlist node,
-      KeyRequirement key,
-      Losses losses,
-      Receiver receiver,
-      AtomicBoolean receiving)
+  private record Handler(Memberlist node, Losses losses, Receiver receiver, AtomicBoolean receiving)
       implements ChannelHandler {
 
     @Override
     public void received(String sender, byte[] message) {
       if (!receiving.get()) {
-        return;
-      }
-      if (!key.isMet()) {
-        losses.add(Reason.UNVERIFIED, "ignored an unverified message from " + sender);
         return;
       }
       try {

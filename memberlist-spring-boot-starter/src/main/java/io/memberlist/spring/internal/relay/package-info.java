@@ -1,8 +1,7 @@
 /**
  * Code shared by the relays for WebSocket and Spring Cloud Bus.
  *
- * <p>{@code RelayChannel} carries their messages and counts losses. {@code KeyRequirement}, in the
- * package {@code config}, keeps both relays from running on a node that anybody can send to.
+ * <p>{@code RelayChannel} carries their messages and counts losses.
  */
 @NullMarked
 package io.memberlist.spring.internal.relay;

@@ -11,7 +11,6 @@ import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.Traces;
-import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.request.Question;
 import java.lang.reflect.Method;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,12 +51,9 @@ public final class NodeRequests implements NodeUser, AutoCloseable {
       ConfigurableApplicationContext context) {
     var environment = context.getEnvironment();
     node = MockedNodes.orStandIn(memberlist);
-    BooleanSupplier trusted =
-        KeyRequirement.check(memberlist, context, "call the methods that answer requests")::isMet;
     this.limits = limits;
     payloads =
-        new Payloads(
-            context.getBeanProvider(ClusterEventCodec.class).orderedStream().toList(), trusted);
+        new Payloads(context.getBeanProvider(ClusterEventCodec.class).orderedStream().toList());
     configuredName = ApplicationInstances.nameIn(environment);
     this.owners = owners;
     requests = Requests.open(node, limits, settings);

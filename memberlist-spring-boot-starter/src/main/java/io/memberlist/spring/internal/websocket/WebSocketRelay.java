@@ -12,7 +12,6 @@ import io.memberlist.spring.cluster.LocalClients;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.NodeUser;
-import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.spring.internal.relay.Losses;
 import io.memberlist.spring.internal.relay.RelayChannel;
 import io.memberlist.spring.internal.status.FeatureStatus;
@@ -83,7 +82,6 @@ public final class WebSocketRelay
   }
 
   private void connect(SimpleBrokerMessageHandler broker, Memberlist node) {
-    var key = KeyRequirement.check(node, context, "write to WebSocket clients");
     var local = new LocalBroker(broker, context);
     PublishOrder.preserve(broker);
     // Members that announce no application name also get the messages, and filter them.
@@ -94,7 +92,6 @@ public final class WebSocketRelay
             member ->
                 !member.name().equals(node.config().name())
                     && ApplicationInstances.mayRun(application, member),
-            key,
             losses,
             new Incoming(local));
     channel = opened;

@@ -117,22 +117,14 @@ class OverviewEndpointTest {
     try (var a = TestApplication.startLean(List.of(Shop.class, Work.class), "memberlist.name=a")) {
       assertThat(all(a, "advice", "id")).isEmpty();
       var seeds = "memberlist.join.seeds=" + a.seed();
-      try (var b =
-          second(
-              "b",
-              "",
-              seeds,
-              "memberlist.advice.encryption=false",
-              "memberlist.advice.application-name=false")) {
+      try (var b = second("b", "", seeds, "memberlist.advice.application-name=false")) {
         await().until(() -> log.getAll().contains(BLOCK));
 
         assertThat(all(a, "advice", "id"))
-            .containsSubsequence("sockjs", "scheduled", "broker", "encryption", "application-name")
+            .containsSubsequence("sockjs", "scheduled", "broker", "application-name")
             .doesNotContain("sessions");
         assertThat(log).contains("every instance: Work.everywhere.");
-        assertThat(log.getAll())
-            .containsPattern("same memberlist.secret-key.*three restarts")
-            .containsPattern("Set spring.application.name.*Stop all instances");
+        assertThat(log.getAll()).containsPattern("Set spring.application.name.*Stop all instances");
         assertThat(b.context().getBean(Overview.class).advice()).isEmpty();
 
         a.get("/login");

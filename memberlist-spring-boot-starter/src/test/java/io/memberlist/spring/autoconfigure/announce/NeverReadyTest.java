@@ -25,7 +25,10 @@ class NeverReadyTest {
     new ApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(MemberlistAutoConfiguration.class))
         .withBean(NodeDecorator.class, () -> unused -> cluster.node(1).memberlist())
-        .withPropertyValues("memberlist.discovery.port=80", "memberlist.leave.enabled=false")
+        .withPropertyValues(
+            "memberlist.discovery.port=80",
+            "memberlist.leave.enabled=false",
+            "memberlist.trusted-network=true")
         .run(
             context -> {
               if (ends) {

@@ -210,7 +210,10 @@ class TestcontainersTest {
             new FilteredClassLoader(
                 "org.springframework.boot.testcontainers", "org.testcontainers"))
         .withConfiguration(AutoConfigurations.of(MemberlistAutoConfiguration.class))
-        .withPropertyValues("memberlist.auto-startup=false", "memberlist.join.seeds=192.0.2.7")
+        .withPropertyValues(
+            "memberlist.auto-startup=false",
+            "memberlist.join.seeds=192.0.2.7",
+            "memberlist.trusted-network=true")
         .run(
             context ->
                 assertThat(context.getBean(MemberlistConnectionDetails.class).getSeeds())

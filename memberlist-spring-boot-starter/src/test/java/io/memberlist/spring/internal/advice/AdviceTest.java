@@ -7,8 +7,6 @@ import static org.mockito.Mockito.verifyNoInteractions;
 import com.github.benmanes.caffeine.cache.AsyncLoadingCache;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.memberlist.Config;
-import io.memberlist.Memberlist;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.cluster.CacheEvictions;
 import java.time.Duration;
@@ -79,15 +77,12 @@ class AdviceTest {
   }
 
   private Advice advice(String... properties) {
-    TestPropertyValues.of("spring.application.name=shop", "memberlist.trusted-network=true")
-        .and(properties)
-        .applyTo(context);
+    TestPropertyValues.of("spring.application.name=shop").and(properties).applyTo(context);
     // As in an instance that joins others: they appear before Spring has scheduled its tasks.
     context.registerBean(
         Holder.class,
         () -> {
-          var node = Memberlist.of(Config.lan().name("a").build());
-          var advice = new Advice(node, context, () -> unshared);
+          var advice = new Advice(context, () -> unshared);
           advice.secondInstanceAppeared();
           return new Holder(advice);
         });

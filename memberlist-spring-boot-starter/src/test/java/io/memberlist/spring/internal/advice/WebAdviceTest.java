@@ -68,9 +68,9 @@ class WebAdviceTest {
         List.of(), "memberlist.name=b", "memberlist.join.seeds=" + first.seed());
   }
 
-  /** Without a key, there is always some advice once the instances have met. */
+  /** Without an application name, there is always some advice once the instances have met. */
   private static void awaitMeeting(TestApplication a, TestApplication b) {
-    await().until(() -> b.memberlist().numMembers() == 2 && advice(a).contains("encryption"));
+    await().until(() -> b.memberlist().numMembers() == 2 && advice(a).contains("application-name"));
   }
 
   private static List<String> advice(TestApplication application) {

@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.aot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.Memberlist;
 import io.memberlist.join.PeersFile;
@@ -88,6 +89,12 @@ class AotSettingsTest {
                           "memberlist.rejoin.peers-file=" + folder.resolve("peers"),
                           "memberlist.encryption.keyring-file=" + keys)))
               .containsExactly("PeersFile", "KeyringFile");
+          // Whether the node needs a key is decided at run time.
+          var seeds = "memberlist.join.seeds=orders.invalid";
+          assertThatThrownBy(() -> start.apply(List.of(seeds))).hasMessageContaining("has no key");
+          assertThat(start.apply(List.of(seeds, "memberlist.trusted-network=true"))).isEmpty();
+          assertThat(start.apply(List.of(seeds, "memberlist.encryption.keyring-file=" + keys)))
+              .containsExactly("KeyringFile");
           assertThat(output).doesNotContain("ahead of time");
 
           var unused =

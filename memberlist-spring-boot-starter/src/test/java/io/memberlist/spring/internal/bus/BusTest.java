@@ -154,10 +154,8 @@ class BusTest {
   }
 
   @Test
-  void startFailsWithoutAKeyUnlessThereIsAnotherBridge() {
+  void anotherBridgeTakesItsPlace() {
     var noWeb = "spring.main.web-application-type=none";
-    assertThatThrownBy(() -> start(List.of(Heard.class), noWeb))
-        .hasMessageContainingAll("Spring Cloud Bus", "memberlist.trusted-network");
     try (var other = start(List.of(Heard.class, OtherBridge.class), noWeb)) {
       assertThat(other.context().getBeanNamesForType(BusBridge.class)).containsExactly("broker");
     }

@@ -34,7 +34,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** The view of all instances, in virtual time. */
 class OverviewTest {
 
-  private static final String TRUSTED = "memberlist.trusted-network=true";
   private static final Instant NIGHT = Instant.parse("2026-03-01T02:00:00Z");
   private static final Duration TWO_SECONDS = Duration.ofSeconds(2);
 
@@ -125,12 +124,11 @@ class OverviewTest {
     second.problems = List.of(new Problem(Problem.Code.FALLING_BEHIND, "Events wait", NIGHT));
     third.caches =
         List.of(new CacheStatus("prices", List.of(new CacheStatus.Clear(NIGHT, "dropped", "why"))));
-    var overview = open(0, first, TRUSTED, "memberlist.cache-eviction.caches=a,b");
-    open(1, second, TRUSTED, "memberlist.cache-eviction.caches=b,a", "memberlist.secret-key=hush");
+    var overview = open(0, first, "memberlist.cache-eviction.caches=a,b");
+    open(1, second, "memberlist.cache-eviction.caches=b,a", "memberlist.secret-key=hush");
     open(
         2,
         third,
-        TRUSTED,
         "memberlist.cache-eviction.caches=a,b",
         "version=1.3.2",
         "memberlist.coordinator.min-members=2",
@@ -156,42 +154,27 @@ class OverviewTest {
 
   @Test
   void anInstanceWithoutAReportIsShownWithTheReason() {
-    start(5);
-    var overview = open(0, new Feature(), TRUSTED);
-    open(1, new Feature(), TRUSTED);
-    open(3, new Feature());
+    start(4);
+    var overview = open(0, new Feature());
+    open(1, new Feature());
     var broken = new Feature();
     broken.jobs = null;
-    open(4, broken, TRUSTED);
+    open(3, broken);
     cluster.nodes().get(1).pause(Duration.ofSeconds(3));
 
     var view = await(overview.instances());
 
     assertThat(all(view.get("instances"), "answer"))
-        .containsExactly("ANSWERED", "SILENT", "TOO_OLD", "REFUSED", "UNREADABLE");
-    assertThat(all(view.get("problems"), "instance")).containsExactly(name(1), name(4));
-  }
-
-  @Test
-  void withoutAKeyOnlyThisInstanceIsShown() {
-    start(2);
-    var other = new Feature();
-    open(1, other, TRUSTED);
-
-    var view = await(open(0, new Feature()).instances());
-
-    assertThat(all(view.get("instances"), "name")).containsExactly(name(0));
-    assertThat(view.get("notice").asString())
-        .contains("memberlist.secret-key", "memberlist.trusted-network");
-    assertThat(other.looks).isZero();
+        .containsExactly("ANSWERED", "SILENT", "TOO_OLD", "UNREADABLE");
+    assertThat(all(view.get("problems"), "instance")).containsExactly(name(1), name(3));
   }
 
   @Test
   void nobodyIsAskedUntilSomebodyLooksAndThenOnceForAllWhoDo() {
     start(2);
-    var overview = open(0, new Feature(), TRUSTED);
+    var overview = open(0, new Feature());
     var other = new Feature();
-    open(1, other, TRUSTED);
+    open(1, other);
     cluster.advance(Duration.ofMinutes(1));
     assertThat(other.looks).isZero();
 
@@ -206,14 +189,14 @@ class OverviewTest {
   @Test
   void anInstanceWithoutOwnershipLooksAKeyUpAtTheOthers() {
     start(3);
-    var web = open(0, new Feature(), TRUSTED);
+    var web = open(0, new Feature());
     assertThat(await(web.owner("tenant-17")).has("notice")).isTrue();
     for (int node : List.of(1, 2)) {
       var ownership = Ownership.builder(cluster.nodes().get(node).memberlist(), "shop").build();
       ownership.shards("mail", 8);
       ownership.setReady(true);
       ownerships.put(name(node), ownership);
-      open(node, new Feature(), TRUSTED);
+      open(node, new Feature());
     }
     cluster.advance(Duration.ofSeconds(10));
 
@@ -228,7 +211,7 @@ class OverviewTest {
   @Test
   void reportsAndOpenQuestionsAreBounded() {
     start(2);
-    var overview = open(0, new Feature(), TRUSTED);
+    var overview = open(0, new Feature());
     var large = new Feature();
     large.jobs = new ArrayList<>();
     for (int i = 0; i < 3000; i++) {
@@ -236,7 +219,7 @@ class OverviewTest {
     }
     large.jobs.add(job(1, 1, NIGHT, "Broken\nline"));
     large.problems = List.of(new Problem(Problem.Code.ENDED, "Error: a payload", NIGHT));
-    open(1, large, TRUSTED);
+    open(1, large);
 
     var view = await(overview.instances());
 
@@ -258,7 +241,7 @@ class OverviewTest {
     var feature = new Feature();
     feature.caches =
         IntStream.range(0, 200).mapToObj(i -> new CacheStatus("cache " + i, List.of())).toList();
-    var all = IntStream.range(0, 100).mapToObj(node -> open(node, feature, TRUSTED)).toList();
+    var all = IntStream.range(0, 100).mapToObj(node -> open(node, feature)).toList();
 
     var view = await(all.get(0).instances());
 

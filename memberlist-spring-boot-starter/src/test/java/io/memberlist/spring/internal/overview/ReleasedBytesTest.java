@@ -66,7 +66,8 @@ class ReleasedBytesTest {
           .channel("memberlist.overview", (sender, bytes) -> heard.add(HEX.formatHex(bytes)));
   private final ReportChannel current =
       ReportChannel.open(
-          cluster.node("node-1").memberlist(), key -> key.equals("kö") ? new byte[] {9} : null);
+          cluster.node("node-1").memberlist(),
+          key -> key.equals("kö") ? new byte[] {9} : new byte[0]);
 
   @AfterEach
   void close() {
@@ -78,18 +79,6 @@ class ReleasedBytesTest {
     released.send("node-1", HEX.parseHex("01" + NUMBER + KEY));
 
     assertThat(awaitMessage()).isEqualTo("02" + NUMBER + "09");
-  }
-
-  @Test
-  void aQuestionGetsARefusal() {
-    released.send("node-1", HEX.parseHex("01" + NUMBER));
-
-    assertThat(awaitMessage()).isEqualTo("03" + NUMBER);
-  }
-
-  @Test
-  void aRefusal() {
-    assertThat(replyWith("03", "").outcome()).isEqualTo(Reply.Outcome.REFUSED);
   }
 
   @Test

@@ -4,7 +4,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Node;
-import io.memberlist.spring.internal.config.KeyRequirement;
 import io.memberlist.test.VirtualCluster;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.mock.env.MockEnvironment;
 
 @ExtendWith(OutputCaptureExtension.class)
 class RelayChannelTest implements RelayChannel.Receiver {
@@ -41,11 +39,9 @@ class RelayChannelTest implements RelayChannel.Receiver {
 
   private RelayChannel open(String name) {
     var node = cluster.node(name).memberlist();
-    var trusted = new MockEnvironment().withProperty("memberlist.trusted-network", "true");
     var losses = new Losses("Test");
     new LossMeters(losses, Map.of("node", name)).bindTo(meters);
-    var key = KeyRequirement.check(node, trusted, "");
-    return new RelayChannel(node, "test", each -> !each.name().equals(name), key, losses, this);
+    return new RelayChannel(node, "test", each -> !each.name().equals(name), losses, this);
   }
 
   private double lost(String node, String reason) {

@@ -43,7 +43,7 @@ class HiddenInAnswersTest {
         .run(
             context -> {
               var json = context.getBean(ClusterEventCodec.class);
-              var payloads = new Payloads(List.of(json), () -> true);
+              var payloads = new Payloads(List.of(json));
 
               assertThat(sent(payloads, AskForRecord.class, new Users(users)))
                   .isEqualTo(new Users(List.of(new User("ada", null))));

@@ -98,7 +98,7 @@ class NodesInPayloadsTest {
           codec.set(context.getBean(ClusterEventCodec.class));
           var unused = codec.get().write(""); // takes the mapper from the open context
         });
-    return new Payloads(List.of(codec.get()), () -> true).typeOf(WhoWasSeen.class).answer();
+    return new Payloads(List.of(codec.get())).typeOf(WhoWasSeen.class).answer();
   }
 
   @SuppressWarnings("unchecked")

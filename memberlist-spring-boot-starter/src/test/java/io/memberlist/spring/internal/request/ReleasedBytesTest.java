@@ -21,8 +21,7 @@ class ReleasedBytesTest {
   @ClusterRequest("stock")
   record Stock(String item, int least) implements Question<List<Long>> {}
 
-  private final RequestType<Object, Object> type =
-      new Payloads(List.of(), () -> true).typeOf(Stock.class);
+  private final RequestType<Object, Object> type = new Payloads(List.of()).typeOf(Stock.class);
 
   @Test
   void aRequest() {

@@ -3,7 +3,6 @@ package io.memberlist.spring.internal.websocket;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.channel.Channel;
@@ -232,24 +231,6 @@ class WebSocketTest {
     template(0).convertAndSend("/topic/large", new byte[Channel.MAX_MESSAGE_BYTES]);
     assertThat(lost(0, "too_large")).isEqualTo(1);
     assertNothingElseFrom(0);
-  }
-
-  @Test
-  void nothingIsAcceptedWhileVerificationIsOff() throws Exception {
-    instances.get(2).memberlist().verify(false, true);
-    template(0).convertAndSendToUser("bob", "/queue/mail", "unverified");
-    await().until(() -> lost(2, "unverified") == 1);
-    instances.get(2).memberlist().verify(true, true);
-    assertNothingElseFrom(0);
-  }
-
-  @Test
-  void startFailsWithoutAKey() {
-    assertThatThrownBy(
-            () ->
-                TestApplication.startLean(
-                    List.of(Broker.class), "memberlist.websocket.enabled=true"))
-        .hasMessageContainingAll("write to WebSocket clients", "memberlist.trusted-network");
   }
 
   private static double lost(int instance, String reason) {

@@ -239,7 +239,7 @@ function problemKinds(problems) {
 
 /** Returns notes that do not count as problems, such as differing versions or instances that cannot be queried. */
 function remarks(view) {
-  const unasked = view.instances.filter((one) => ['TOO_OLD', 'REFUSED'].includes(one.answer)).length;
+  const unasked = view.instances.filter((one) => one.answer === 'TOO_OLD').length;
   return [
     differ(view.instances, 'version') || differ(view.instances, 'library') ? 'Versions differ.' : '',
     view.settings.length ? `${plural(view.settings.length, 'setting')} ${view.settings.length === 1 ? 'differs' : 'differ'}.` : '',
@@ -298,7 +298,6 @@ export function versions(instances) {
 const WITHOUT_REPORT = {
   SILENT: ['suspect', 'No answer', 'It has not answered in time.'],
   TOO_OLD: ['info', 'Gives no overview', 'It does not answer this query.'],
-  REFUSED: ['info', 'Refuses to answer', 'It has neither a key nor memberlist.trusted-network.'],
   UNREADABLE: ['suspect', 'Unreadable answer', 'Its log may say why.'],
 };
 
