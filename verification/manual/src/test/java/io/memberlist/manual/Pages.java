@@ -16,7 +16,7 @@ public final class Pages {
 
   private static final Path FOLDER = ROOT.resolve("docs");
 
-  /** Their names, and those of the commands behind the figures and of the steps for upgrading. */
+  /** Their names, and that of the page with the commands behind the figures. */
   static final List<String> ALL = names();
 
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
@@ -26,8 +26,7 @@ public final class Pages {
   private static List<String> names() {
     try (var files = Files.list(FOLDER)) {
       var pages = files.map(file -> file.getFileName().toString()).filter(n -> n.endsWith(".md"));
-      var others = Stream.of("dev/measuring.md", "dev/upgrade-steps.md");
-      return Stream.concat(pages.sorted(), others).toList();
+      return Stream.concat(pages.sorted(), Stream.of("dev/measuring.md")).toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

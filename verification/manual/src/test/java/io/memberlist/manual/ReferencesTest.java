@@ -48,7 +48,7 @@ class ReferencesTest {
   static Stream<Path> pages() throws IOException {
     try (var files = Files.walk(ROOT.resolve("docs"))) {
       return Stream.concat(
-          Stream.of(ROOT.resolve("README.md")),
+          Stream.of(ROOT.resolve("README.md"), ROOT.resolve("CHANGELOG.md")),
           files.filter(file -> file.toString().endsWith(".md")))
           .toList()
           .stream();
@@ -70,12 +70,12 @@ class ReferencesTest {
   }
 
   @Test
-  void onlyTheStepsForEarlierCommitsNameCommits() {
+  void onlyThePageOnReleasesNamesACommit() {
     var commit = Pattern.compile("`(?=[a-f]*\\d)(?=\\d*[a-f])[0-9a-f]{7,8}`");
 
     assertThat(Stream.concat(Stream.of("../README.md"), Pages.ALL.stream()))
         .filteredOn(page -> commit.matcher(Pages.read(page)).find())
-        .containsExactly("dev/upgrade-steps.md");
+        .containsExactly("releases.md");
   }
 
   @Test
@@ -201,9 +201,7 @@ class ReferencesTest {
     known.addAll(meters());
     known.addAll(Set.of("memberlist.cmd", "memberlist.jsa")); // files of the command line
 
-    var bounds =
-        Stream.of(
-            "dev/advice.md", "dev/live-page.md", "dev/rare-limits.md", "dev/reactor-hooks.md");
+    var bounds = Stream.of("dev/advice.md", "dev/live-page.md", "dev/rare-limits.md");
     for (var page : Stream.concat(Pages.ALL.stream(), bounds).toList()) {
       var named = NAME.matcher(withoutJava(page)).results().map(MatchResult::group).distinct();
       assertThat(named.filter(name -> !isKnown(name, known))).as(page).isEmpty();
