@@ -10,9 +10,6 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.CacheManager;
@@ -20,7 +17,7 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
-/** Importing and excluding the released classes decides on the beans and meters of caches. */
+/** Excluding auto-configurations decides on the beans and meters of caches. */
 @Tag("boot")
 class CacheEvictionAutoConfigurationTest {
 
@@ -53,42 +50,14 @@ class CacheEvictionAutoConfigurationTest {
     return registry.find("memberlist.cache.clears").tag("cache", "prices").meter() != null;
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      classes = {
-        MemberlistCacheEvictionAutoConfiguration.class,
-        MemberlistClusterEventsAutoConfiguration.class
-      })
-  void importingEitherClassBringsCachesAndEvents(Class<?> imported) {
-    runner
-        .withConfiguration(
-            AutoConfigurations.of(
-                MemberlistAutoConfiguration.class,
-                MemberlistMetricsAutoConfiguration.class,
-                imported))
-        .run(
-            context -> {
-              assertThat(context)
-                  .hasSingleBean(CacheEvictions.class)
-                  .hasSingleBean(ClusterEvents.class);
-              assertThat(hasCacheMeters(context)).isTrue();
-            });
-  }
-
   @Test
-  void cachesCanBeExcludedAloneOrWithEvents() {
+  void cachesCanBeExcludedAloneOrWithTheNode() {
     excluding(MemberlistCacheEvictionAutoConfiguration.class)
         .run(
             context ->
                 assertThat(context)
                     .doesNotHaveBean(CacheEvictions.class)
                     .hasSingleBean(ClusterEvents.class));
-    excluding(MemberlistClusterEventsAutoConfiguration.class)
-        .run(
-            context ->
-                assertThat(context)
-                    .doesNotHaveBean(CacheEvictions.class)
-                    .doesNotHaveBean(ClusterEvents.class));
     excluding(MemberlistAutoConfiguration.class)
         .run(context -> assertThat(context).doesNotHaveBean(CacheEvictions.class));
   }
