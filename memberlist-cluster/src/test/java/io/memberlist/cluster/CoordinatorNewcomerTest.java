@@ -19,9 +19,11 @@ class CoordinatorNewcomerTest {
   @Test
   void aHandOverWaitsForANewcomerThatHasAskedButIsNotListedYet() {
     var listed = new AtomicBoolean();
+    var admitted = new AtomicBoolean();
+    // The first question admits the join, and the later ones decide about the list.
     AliveDelegate delay =
         member -> {
-          if (member.name().equals("new") && !listed.get()) {
+          if (member.name().equals("new") && admitted.getAndSet(true) && !listed.get()) {
             throw new VetoException("not yet");
           }
         };

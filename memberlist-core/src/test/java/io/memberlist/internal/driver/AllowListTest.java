@@ -1,6 +1,7 @@
 package io.memberlist.internal.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.Memberlist;
 import io.memberlist.internal.net.LoopbackAddresses;
@@ -36,10 +37,10 @@ class AllowListTest {
 
     Memberlist rogue =
         nodes.start("rogue", c -> c.bindAddr(third).cidrsAllowed(List.of("127.0.0.0/8")));
-    var result = rogue.join(List.of(Nodes.seed(a), Nodes.seed(b)));
 
-    assertThat(result.reached()).isEqualTo(2);
-    assertThat(rogue.numMembers()).isEqualTo(3);
+    assertThatThrownBy(() -> rogue.join(List.of(Nodes.seed(a), Nodes.seed(b))))
+        .hasMessageContaining(Nodes.address(rogue) + " is outside the allowed networks");
+    assertThat(rogue.numMembers()).isEqualTo(1);
     assertThat(a.allNodes()).hasSize(2);
     assertThat(b.allNodes()).hasSize(2);
   }

@@ -93,7 +93,7 @@ class JoinTest {
   }
 
   @Test
-  void mergeDelegatesOfBothSidesCanRefuse() {
+  void theMergeDelegateOfTheSeedRefusesFirst() {
     var asked = new AtomicInteger();
     MergeDelegate refusing =
         peers -> {
@@ -105,23 +105,24 @@ class JoinTest {
 
     assertThatThrownBy(() -> b.join(List.of(Nodes.seed(a))))
         .isInstanceOf(NoSeedReachableException.class)
-        .hasMessageContaining("vetoed by MergeDelegate: no strangers");
+        .hasMessageContaining("refused: vetoed by the MergeDelegate of the node that was asked");
 
-    Nodes.eventually(() -> asked.get() == 2);
+    assertThat(asked).hasValue(1);
     assertThat(a.numMembers()).isEqualTo(1);
     assertThat(b.numMembers()).isEqualTo(1);
   }
 
   @Test
-  void aliveDelegatesOfBothSidesCanRefuseSilently() {
+  void theAliveDelegateOfTheSeedFailsTheJoin() {
     var asked = new AtomicInteger();
     var a = nodes.start("a", c -> c.alive(onlyAdmitting("a", asked)));
     var b = nodes.start("b", c -> c.alive(onlyAdmitting("b", asked)));
 
-    var result = b.join(List.of(Nodes.seed(a)));
+    assertThatThrownBy(() -> b.join(List.of(Nodes.seed(a))))
+        .isInstanceOf(NoSeedReachableException.class)
+        .hasMessageContaining("refused: vetoed by the AliveDelegate of the node that was asked");
 
-    assertThat(result.reached()).isEqualTo(1);
-    Nodes.eventually(() -> asked.get() >= 2);
+    assertThat(asked).hasValue(1);
     assertThat(a.numMembers()).isEqualTo(1);
     assertThat(b.numMembers()).isEqualTo(1);
   }

@@ -66,7 +66,7 @@ class AllowListTest {
 
     join(cluster, 2, 0, 1);
 
-    sees(cluster, 2, 3);
+    sees(cluster, 2, 1);
     sees(cluster, 0, 2);
     sees(cluster, 1, 2);
   }

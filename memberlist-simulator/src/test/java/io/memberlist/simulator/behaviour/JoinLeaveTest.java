@@ -34,7 +34,7 @@ class JoinLeaveTest {
   }
 
   @Test
-  void bothMergeDelegatesAreAskedAndRefuse() {
+  void theMergeDelegateOfTheSeedRefusesFirst() {
     var delegates = List.of(new Refusing(), new Refusing());
     var cluster =
         SimCluster.of(4).nodes(2).config((number, c) -> c.merge(delegates.get(number))).started();
@@ -43,8 +43,11 @@ class JoinLeaveTest {
     cluster.run(ofSeconds(1));
 
     assertThat(join.result().reached()).isZero();
-    assertThat(join.result().failures()).singleElement().asString().contains("not with us");
-    assertThat(delegates).allMatch(each -> each.asked == 1);
+    assertThat(join.result().failures())
+        .singleElement()
+        .asString()
+        .contains("vetoed by the MergeDelegate");
+    assertThat(delegates).extracting(each -> each.asked).containsExactly(1, 0);
     assertThat(cluster.nodes()).allMatch(node -> node.state().members() == 1);
   }
 
@@ -75,9 +78,9 @@ class JoinLeaveTest {
     var join = cluster.node(1).join(cluster.node(0));
     cluster.run(ofSeconds(1));
 
-    assertThat(join.result().reached()).isEqualTo(1);
+    assertThat(join.result().reached()).isZero();
     assertThat(cluster.nodes()).allMatch(node -> node.state().members() == 1);
-    assertThat(delegates).allMatch(each -> each.asked >= 2);
+    assertThat(delegates).extracting(each -> each.asked).containsExactly(2, 1);
   }
 
   @Test

@@ -157,10 +157,13 @@ class SerfTest {
     cluster.run(ofSeconds(1));
 
     assertThat(join.result().reached()).isZero();
-    assertThat(join.result().failures()).singleElement().asString().contains("merge canceled");
+    assertThat(join.result().failures())
+        .singleElement()
+        .asString()
+        .contains("vetoed by the MergeDelegate");
     assertThat(cluster.node(0).sees(cluster.node(1))).isNull();
     assertThat(cluster.node(1).sees(cluster.node(0))).isNull();
-    assertThat(delegates).allMatch(each -> each.asked == 1);
+    assertThat(delegates).extracting(each -> each.asked).containsExactly(1, 0);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static io.memberlist.spring.autoconfigure.Nodes.await;
 import static io.memberlist.spring.autoconfigure.Nodes.plain;
 import static io.memberlist.spring.autoconfigure.Nodes.runner;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.memberlist.AliveDelegate;
@@ -220,9 +221,11 @@ class DelegateBeansTest {
               others.add(b);
               b.join(List.of(address(a)));
               others.add(plain("odd"));
-              others.get(1).join(List.of(address(a)));
+              assertThatThrownBy(() -> others.get(1).join(List.of(address(a))))
+                  .hasMessageContaining("vetoed by the AliveDelegate");
               others.add(plain("stranger"));
-              others.get(2).join(List.of(address(a)));
+              assertThatThrownBy(() -> others.get(2).join(List.of(address(a))))
+                  .hasMessageContaining("vetoed by the AliveDelegate");
               await().until(() -> a.node("b").isPresent());
               await().until(() -> acks.contains("hello"));
               await().until(() -> Composite.CALLED.contains("ping of ack"));

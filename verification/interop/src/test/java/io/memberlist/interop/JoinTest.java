@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ArgumentsSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Joining in all the ways there are. */
 class JoinTest {
@@ -113,5 +114,20 @@ class JoinTest {
 
   private static List<Seen> joins(ClusterNode node) {
     return node.seen().stream().filter(seen -> seen.what() == JOIN).toList();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"JAVA", "GO_0_5_4", "GO_0_7_0"})
+  void ourSeedTellsAJoinerOutsideItsAllowedNetworks(Kind newcomer) {
+    var host = Cluster.freshAddress();
+    var spec = NodeSpec.named("a").bind(host, 0).key("0123456789abcdef");
+    var a = cluster.startJava(spec.set(Setting.CIDRS_ALLOWED, host + "/32"));
+    var b = cluster.start(newcomer, NodeSpec.named("b").key("0123456789abcdef"));
+
+    var outcome = b.tryJoin(a.address());
+
+    assertThat(outcome.reached()).isZero();
+    assertThat(outcome.error()).contains("cidrs-allowed");
+    assertThat(b.members()).containsExactly("b");
   }
 }

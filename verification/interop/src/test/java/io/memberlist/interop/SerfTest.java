@@ -63,6 +63,18 @@ class SerfTest {
   }
 
   @Test
+  void anAgentOutsideOurAllowedNetworksIsToldSo() {
+    var agent = agent("serf");
+    var host = Cluster.freshAddress();
+    var node = ours(fitting().bind(host, 0).set(Setting.CIDRS_ALLOWED, host + "/32"));
+
+    assertThat(agent.command("join", node.address()).output()).contains("cidrs-allowed");
+
+    assertThat(agent.statusOf("ours")).isEqualTo("unknown");
+    assertThat(node.members()).containsExactly("ours");
+  }
+
+  @Test
   void withoutSerfsVersionsNeitherGetsIn() {
     var agent = agent("serf");
     var node = ours(NodeSpec.named("ours"));

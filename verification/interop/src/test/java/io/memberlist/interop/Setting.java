@@ -18,6 +18,7 @@ enum Setting {
   GOSSIP_VERIFY_INCOMING("GossipVerifyIncoming"),
   GOSSIP_VERIFY_OUTGOING("GossipVerifyOutgoing"),
   REQUIRE_NODE_NAMES("RequireNodeNames"),
+  CIDRS_ALLOWED("CIDRsAllowed"),
   /** Our nodes alone have it. */
   REJOIN("rejoin.enabled"),
   REJOIN_INTERVAL("rejoin.interval"),
