@@ -1,5 +1,6 @@
 package io.memberlist.internal.codec;
 
+import io.memberlist.internal.wire.MessageType;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -43,7 +44,7 @@ public final class PacketEncoder {
   /** Encodes one packet, and compresses it only if that is both configured and wanted. */
   public int encode(List<byte[]> messages, boolean crc, boolean compressible) {
     var current = settings.get();
-    Buf message = combine(messages);
+    Buf message = combine(messages, !crc && needsLength(messages, current));
     if (compressible && current.compress()) {
       compressed =
           ensureCapacity(
@@ -82,9 +83,26 @@ public final class PacketEncoder {
         + (crc ? CrcLayer.HEADER_LENGTH : 0);
   }
 
+  /**
+   * Returns whether a lone message must go into a compound, which states its length. A user message
+   * has no length of its own, so without a checksum a changed encryption version could cut off an
+   * end that looks like padding.
+   */
+  private static boolean needsLength(List<byte[]> messages, CodecSettings current) {
+    if (messages.size() != 1 || current.encryptionKeys() == null) {
+      return false;
+    }
+    byte[] message = messages.get(0);
+    return message.length > 0
+        && message[0] == MessageType.USER
+        && message.length <= CompoundLayer.MAX_PART_LENGTH
+        && current.encryptionVersion() != CryptoLayer.PADDED_VERSION
+        && CryptoLayer.endsInPadding(message);
+  }
+
   /** Combines the messages into one, leaving space before it for a checksum header. */
-  private Buf combine(List<byte[]> messages) {
-    boolean single = messages.size() == 1;
+  private Buf combine(List<byte[]> messages, boolean alwaysCompound) {
+    boolean single = messages.size() == 1 && !alwaysCompound;
     if (messages.isEmpty() || single && messages.get(0).length == 0) {
       throw new IllegalArgumentException("a packet needs messages, and each of them its type byte");
     }
