@@ -2,6 +2,7 @@ package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.Internal;
 import io.memberlist.Keyring;
+import io.memberlist.Memberlist;
 import io.memberlist.SettingText;
 import io.memberlist.internal.file.WholeFile;
 import io.memberlist.spring.internal.config.TestMode;
@@ -23,13 +24,12 @@ import org.springframework.util.ResourceUtils;
 
 /**
  * A keyring file in Serf's format, a JSON array of base64 strings with the primary key first. If
- * the file is writable, it is rewritten when the actuator endpoint or a key rotation changes the
- * keys.
+ * the file is writable, it is rewritten whenever the keys change.
  *
  * @hidden
  */
 @Internal
-public final class KeyringFile {
+public final class KeyringFile implements NodeDecorator {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 
@@ -121,7 +121,7 @@ public final class KeyringFile {
    * @return false if the keys did not come from a file that can be written
    * @throws UncheckedIOException if writing failed; the file is left unchanged
    */
-  public boolean write(Keyring keyring) {
+  private boolean write(Keyring keyring) {
     try {
       if (!resource.isFile()) {
         return false;
@@ -157,8 +157,20 @@ public final class KeyringFile {
     }
   }
 
+  /** Has each later change of the keyring written to this file. */
+  public void follow(Keyring keyring) {
+    keyring.saveWith(this::update);
+  }
+
+  /** Follows the node's keyring, which is a copy of the file's if a customizer has set a key. */
+  @Override
+  public Memberlist apply(Memberlist node) {
+    node.keyring().ifPresent(this::follow);
+    return node;
+  }
+
   /** Writes the keys. A failure is only logged, because the running node already has the keys. */
-  public void update(Keyring keyring) {
+  private void update(Keyring keyring) {
     try {
       if (!write(keyring)) {
         log.warn(

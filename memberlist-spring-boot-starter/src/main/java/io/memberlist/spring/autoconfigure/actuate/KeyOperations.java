@@ -9,7 +9,6 @@ import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors.Key;
 import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors.Keys;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
@@ -18,12 +17,8 @@ final class KeyOperations {
 
   private final Memberlist memberlist;
 
-  private final Consumer<Keyring> onChange;
-
-  /** Creates the operations, which call {@code onChange} after each change that they make. */
-  KeyOperations(Memberlist memberlist, Consumer<Keyring> onChange) {
+  KeyOperations(Memberlist memberlist) {
     this.memberlist = memberlist;
-    this.onChange = onChange;
   }
 
   Keys keys() {
@@ -52,14 +47,12 @@ final class KeyOperations {
     if (primary) {
       ring.use(key);
     }
-    onChange.accept(ring);
     return keys();
   }
 
   Keys use(String fingerprint) {
     var ring = ring();
     ring.use(find(ring, fingerprint));
-    onChange.accept(ring);
     return keys();
   }
 
@@ -68,7 +61,6 @@ final class KeyOperations {
     var key = find(ring, fingerprint);
     try {
       ring.remove(key);
-      onChange.accept(ring);
     } catch (IllegalArgumentException e) {
       throw EndpointException.conflict(
           "The primary key cannot be removed; make another key primary first.");

@@ -23,9 +23,13 @@ import org.springframework.core.env.Environment;
  * @param primary the primary key, or null if the first of the others is primary
  * @param declaredProperty the key property that is present, even if empty; null if none is, or if
  *     the keys come from a file or custom connection details
+ * @param file the file that the keys come from, and that their changes go to
  */
 record KeyProperties(
-    @Nullable SourcedKey primary, List<SourcedKey> others, @Nullable String declaredProperty) {
+    @Nullable SourcedKey primary,
+    List<SourcedKey> others,
+    @Nullable String declaredProperty,
+    @Nullable KeyringFile file) {
 
   private static final String SECRET_KEY = "memberlist.secret-key";
   private static final String KEYS = "memberlist.encryption.keys";
@@ -55,12 +59,12 @@ record KeyProperties(
       var keys = details.getKeys();
       var own = details.getClass().getSimpleName() + ".keys";
       IntFunction<String> source = i -> propertyWith(keys.get(i), properties, own + "[" + i + "]");
-      return new KeyProperties(null, sourcedKeys(source, keys), null);
+      return new KeyProperties(null, sourcedKeys(source, keys), null, null);
     }
     var file = KeyringFile.of(properties, environment);
     if (file != null) {
       return new KeyProperties(
-          null, sourcedKeys(KeyringFile.PROPERTY, read(file, environment)), null);
+          null, sourcedKeys(KeyringFile.PROPERTY, read(file, environment)), null, file);
     }
     var rawSecret = properties.getSecretKey();
     var secret = rawSecret == null ? null : SettingText.plain(rawSecret);
@@ -72,7 +76,8 @@ record KeyProperties(
             : Stream.of(KEYS, KeyringFile.PROPERTY)
                 .filter(environment::containsProperty)
                 .findFirst()
-                .orElse(null));
+                .orElse(null),
+        null);
   }
 
   /**
@@ -110,7 +115,8 @@ record KeyProperties(
     return new KeyProperties(
         first == null ? null : first.orRandom(),
         others.stream().map(SourcedKey::orRandom).toList(),
-        declaredProperty);
+        declaredProperty,
+        file);
   }
 
   private static List<SourcedKey> sourcedKeys(String property, List<String> keys) {
@@ -157,7 +163,11 @@ record KeyProperties(
       }
       decoded.add(next);
     }
-    return Keyring.of(decoded, key);
+    var keyring = Keyring.of(decoded, key);
+    if (file != null) {
+      file.follow(keyring);
+    }
+    return keyring;
   }
 
   private static byte[] decode(SourcedKey sourced) {
