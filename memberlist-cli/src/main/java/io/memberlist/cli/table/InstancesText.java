@@ -23,11 +23,7 @@ final class InstancesText {
 
   static String of(Map<?, ?> view) {
     require(view, "instances");
-    // Older library versions omit an empty "problems" list if Jackson is set to non_empty.
-    // In that case, require the "local" field to confirm that the response is a report.
-    if (!view.containsKey("problems")) {
-      require(view, "local");
-    }
+    require(view, "problems");
     var text = new InstancesText();
     text.summary(view);
     text.table(
@@ -135,8 +131,7 @@ final class InstancesText {
               : instance.containsKey("truncated") ? "ok, report shortened" : "ok";
       case "FAILED" -> "failed";
       case "SILENT" -> "no answer";
-      case "TOO_OLD" -> "too old to answer";
-      case "REFUSED" -> "refuses without a key";
+      case "TOO_OLD" -> "has no overview";
       default -> "unreadable answer";
     };
   }

@@ -39,7 +39,7 @@ class InstancesCommandTest {
               "1 problem:",
               "  - Job Billing.run failed on b",
               "a | behind | 1.4.0 | 1.0.0 | 2750 | 48.0s",
-              "b\\u001b | too old to answer | - | - | - | -",
+              "b\\u001b | has no overview | - | - | - | -",
               "Billing.run | cron 0 0 2 * * * | a | 2026-03-01T02:00:00.000Z | b | 4.2s | failure: java.sql.SQLException | - | -",
               "prices | 2026-03-01T03:00:00.000Z | a | sender_failed | c failed",
               "shards of mail | 8 | a, c",
@@ -91,7 +91,7 @@ class InstancesCommandTest {
           instances           | {"LinkedHashMap":{"local":"a","problems":[],"instances":[]}}
           instances           | {"local":"a","problems":{"text":"b failed"},"instances":[]}
           instances           | {"problems":[],"instances":[],"jobs":[{"lastRun":["java.util.Map",{}]}]}
-          instances           | {"instances":[{"name":"a"}]}
+          instances           | {"local":"a","instances":[{"name":"a"}]}
           instances --owner k | {"key":"k","owner":"a","shards":["java.util.List",[{"owner":"b"}]]}
           members             | {"members":[{"name":"a","address":"10.0.0.5:7946","delegate_protocol":{}}]}
           """)
@@ -115,19 +115,6 @@ class InstancesCommandTest {
   }
 
   @Test
-  void anOlderInstanceMayOmitEmptyListsAndQuoteNumbers() throws IOException {
-    var view =
-        """
-        {"local":"a","instances":[
-         {"name":"a","answer":"ANSWERED","events":{"waiting":"2","oldestMillis":"1500"}}]}
-        """;
-    try (var actuator = new StubActuator(view)) {
-      assertThat(Cli.run("instances", "--url", actuator.url()).out())
-          .contains("No problems.", "1.5s");
-    }
-  }
-
-  @Test
   void aKeyIsLookedUp() throws IOException {
     var answer = "{\"key\":\"eu/t 17\",\"owner\":\"b\",\"shards\":[]}";
     try (var actuator = new StubActuator(answer)) {
@@ -135,13 +122,6 @@ class InstancesCommandTest {
 
       assertThat(actuator.paths()).containsExactly("/actuator/memberlist/owners/eu/t 17");
       assertThat(result.out().strip()).isEqualTo(answer);
-    }
-  }
-
-  @Test
-  void anInstanceWithoutTheViewIsCalledTooOld() throws IOException {
-    try (var actuator = new StubActuator("404", "404", StubActuator.answer())) {
-      assertThat(Cli.run("instances", "--url", actuator.url()).err()).contains("too old");
     }
   }
 
@@ -156,7 +136,7 @@ class InstancesCommandTest {
   }
 
   @Test
-  void aLivePageWithoutTheEndpointIsNotCalledTooOld() throws IOException {
+  void aLivePageWithoutTheEndpointSaysHowToExposeIt() throws IOException {
     try (var actuator = new StubActuator("404", "404", "<!doctype html>", "404")) {
       assertThat(Cli.run("instances", "--url", actuator.url() + "/memberlist/").err())
           .contains("is the endpoint exposed");
