@@ -40,7 +40,7 @@ public final class Keys {
   record Text(String text, boolean typed) {
 
     static Text of(String option) {
-      var text = Secrets.read(option);
+      var text = Secrets.read("--key", option);
       return new Text(text, text.equals(option));
     }
 

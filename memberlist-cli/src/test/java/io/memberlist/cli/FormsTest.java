@@ -100,22 +100,16 @@ class FormsTest {
   void secretsFromVariables() {
     var variables = Map.of("PASSWORD", "geheim\n", "EMPTY", " ");
 
-    assertThat(Secrets.read("env:PASSWORD", variables::get)).isEqualTo("geheim");
-    assertThat(Secrets.read("geheim ", variables::get)).isEqualTo("geheim ");
-    assertThatThrownBy(() -> Secrets.read("env:EMPTY", variables::get))
-        .hasMessage("the variable EMPTY is empty");
-    assertThatThrownBy(() -> Secrets.read("env:OTHER", variables::get))
-        .hasMessage("the variable OTHER is not set");
-    assertThatThrownBy(() -> Secrets.read("file:no/such")).hasMessage("there is no file no/such");
-    assertThatThrownBy(() -> Secrets.read("file:src")).hasMessageContaining("src is a directory");
-  }
-
-  @Test
-  void aTokenInCapitalsIsNotTakenForTheNameOfAVariable() {
-    assertThatThrownBy(() -> Secrets.read("env:C0FFEE0123456789ABCDEF", name -> null))
-        .hasMessageNotContaining("C0FFEE");
-    assertThatThrownBy(() -> Secrets.read("env:ORDERS_ACTUATOR_TOKEN", name -> null))
-        .hasMessage("the variable ORDERS_ACTUATOR_TOKEN is not set");
+    assertThat(Secrets.read("--token", "env:PASSWORD", variables::get)).isEqualTo("geheim");
+    assertThat(Secrets.read("--token", "geheim ", variables::get)).isEqualTo("geheim ");
+    assertThatThrownBy(() -> Secrets.read("--token", "env:EMPTY", variables::get))
+        .hasMessage("the variable of --token is empty");
+    assertThatThrownBy(() -> Secrets.read("--token", "env:OTHER", variables::get))
+        .hasMessageStartingWith("the variable of --token is not set");
+    assertThatThrownBy(() -> Secrets.read("--token", "file:no/such"))
+        .hasMessageStartingWith("the file of --token does not exist");
+    assertThatThrownBy(() -> Secrets.read("--token", "file:src"))
+        .hasMessageContaining("is it a directory");
   }
 
   @Test

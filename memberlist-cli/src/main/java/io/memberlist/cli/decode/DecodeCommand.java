@@ -130,7 +130,9 @@ public final class DecodeCommand implements Callable<Integer> {
       if (InputFile.isStandard(input) || new File(input).exists()) {
         return new Argument(input, null);
       }
-      throw wrong(e.getMessage() + ", and no file has this name", e);
+      // The text is not quoted, because it may be a key that lacks its --key.
+      throw wrong(
+          "input " + (inputs.indexOf(input) + 1) + " is not hex, and no file has this name", e);
     }
   }
 

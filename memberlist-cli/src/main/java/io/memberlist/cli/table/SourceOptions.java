@@ -74,6 +74,6 @@ final class SourceOptions {
 
   /** Returns the queried address for display. */
   String text() {
-    return url != null ? ActuatorSource.withoutUser(url) : String.valueOf(join);
+    return url != null ? ActuatorSource.shown(url) : String.valueOf(join);
   }
 }

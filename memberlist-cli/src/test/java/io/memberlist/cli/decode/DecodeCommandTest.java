@@ -184,7 +184,7 @@ class DecodeCommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"00000000: 0082 a44e", "\\x00ab", "0x", "00 82 a", "00:82:a"})
   void whatOnlyLooksLikeHexIsRefused(String text) {
-    assertThat(Cli.run("decode", text).err()).startsWith("not hex: \"" + text + "\"");
+    assertThat(Cli.run("decode", text).err()).startsWith("input 1 is not hex");
   }
 
   @Test

@@ -103,6 +103,8 @@ class PropertyAdviceTest {
     "memberlist.secret_key.damaged, memberlist.secret_key.******",
     "memberlist.encryption.keyring-file.damaged, memberlist.encryption.keyring-file.******",
     "memberlist.token.MDEyMzQ1Njc4OWFiY2RlZg==, memberlist.token.******",
+    "memberlist.secret:hunter2, memberlist.secret:******",
+    "memberlist.token:a.secret-key.b, memberlist.token:******",
     "memberlist.secret-keys, memberlist.secret-keys",
     "memberlist.secret-key-file, memberlist.secret-key-file",
     "spring.memberlist.encryption.keys[0], spring.memberlist.encryption.keys[0]"
@@ -114,6 +116,15 @@ class PropertyAdviceTest {
         .singleElement()
         .asString()
         .startsWith("Unknown property " + shown + ", set in application.yml, looks like a key");
+  }
+
+  @Test
+  void aNameEndsAtASpace(CapturedOutput output) {
+    advise(Map.of("memberlist.label hunter2", ""), Map.of());
+
+    assertThat(said(output))
+        .containsExactly(
+            "Unknown property memberlist.label ******, set in application.yml; did you mean memberlist.label?");
   }
 
   @Test

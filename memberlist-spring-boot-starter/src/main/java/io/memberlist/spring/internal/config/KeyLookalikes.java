@@ -31,12 +31,21 @@ public final class KeyLookalikes {
   }
 
   /**
-   * Masks the end of a property name if it may be a key. A key gets into the name when the value is
-   * written in braces, which YAML reads as a nested map.
+   * Masks the end of a property name if it may be a secret. A value gets into the name when it is
+   * written in braces, which YAML reads as a nested map, or after a colon or space where an equals
+   * sign belongs.
    */
   static String masked(String name) {
+    var cut = name.replaceFirst("(?s)([:\\s]).+", "$1******");
     var before = BEFORE_KEY.matcher(name);
-    return before.find() ? name.substring(0, before.end()) + "******" : name;
+    return before.find() && before.end() <= beforeValue(name).length()
+        ? name.substring(0, before.end()) + "******"
+        : cut;
+  }
+
+  /** Returns the name up to the first colon or space. */
+  static String beforeValue(String name) {
+    return name.split("[:\\s]", 2)[0];
   }
 
   static boolean hasKeyInName(String name) {

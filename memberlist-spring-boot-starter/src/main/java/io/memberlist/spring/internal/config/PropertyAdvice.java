@@ -142,7 +142,7 @@ public final class PropertyAdvice {
 
   private void warnUnknown(PropertySource<?> source, String name, boolean environmentVariable)
       throws IOException {
-    var suggestions = known.suggestions(name, environmentVariable);
+    var suggestions = known.suggestions(KeyLookalikes.beforeValue(name), environmentVariable);
     boolean group = known.isGroup(name);
     if (group && known.find(name + ".enabled", false) != null) {
       suggestions = List.of(name + ".enabled");
@@ -172,7 +172,7 @@ public final class PropertyAdvice {
     } else {
       log.warn(
           "Unknown property {}, set in {}{}",
-          name,
+          KeyLookalikes.masked(name),
           origin(source, name),
           suggestions.isEmpty() ? "" : "; did you mean " + String.join(" or ", suggestions) + "?");
     }
@@ -183,7 +183,7 @@ public final class PropertyAdvice {
    * padding, or too many ordinary words would match.
    */
   private boolean looksLikeKey(PropertySource<?> source, String name) {
-    return KeyLookalikes.isName(name)
+    return KeyLookalikes.isName(KeyLookalikes.beforeValue(name))
         || KeyLookalikes.hasKeyInName(name)
         || KeyLookalikes.keysIn(value(source, name)).stream().anyMatch(key -> key.endsWith("="));
   }
