@@ -140,6 +140,7 @@ class VirtualTrafficTest {
     cluster.advance(ofSeconds(20));
 
     assertThat(calls).hasValue(1);
-    assertThat(cluster).hasConverged().hasNoFailures();
+    assertThat(cluster).hasConverged();
+    assertThat(cluster.node(1).failures()).hasSize(1);
   }
 }

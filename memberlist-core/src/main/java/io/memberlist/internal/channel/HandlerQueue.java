@@ -332,6 +332,7 @@ final class HandlerQueue {
 
   private void logFailure(Throwable e) {
     host.log().log(Level.ERROR, "The handler of channel " + name + " failed", e);
+    host.callbackFailed(e);
   }
 
   /**

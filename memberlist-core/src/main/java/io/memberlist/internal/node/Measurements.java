@@ -1,9 +1,11 @@
 package io.memberlist.internal.node;
 
+import io.memberlist.Config;
 import io.memberlist.ProbeTrace;
 import io.memberlist.TrafficObserver;
 import io.memberlist.TrafficObserver.Kind;
 import io.memberlist.internal.guard.AsyncLog;
+import io.memberlist.internal.guard.FailureRecorder;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.IndirectPing;
@@ -35,11 +37,27 @@ public final class Measurements {
 
   private final Statistics statistics = new Statistics();
   private final @Nullable MetricsListener listener;
+  private final FailureRecorder failures;
   private final AtomicReference<@Nullable TrafficObserver> observer = new AtomicReference<>();
 
   /** Creates an instance with all counters at zero. */
-  public Measurements(@Nullable MetricsListener listener) {
+  public static Measurements of(Config config) {
+    return new Measurements(
+        config.metricsListener(),
+        config.events() instanceof FailureRecorder recorder ? recorder : failure -> {});
+  }
+
+  Measurements(@Nullable MetricsListener listener) {
+    this(listener, failure -> {});
+  }
+
+  private Measurements(@Nullable MetricsListener listener, FailureRecorder failures) {
     this.listener = listener;
+    this.failures = failures;
+  }
+
+  void callbackFailed(Throwable failure) {
+    failures.onCallbackFailure(failure);
   }
 
   /** Returns the counters and gauges. */
@@ -83,7 +101,10 @@ public final class Measurements {
             listener.sample(metric, value);
           }
         },
-        e -> AsyncLog.write(() -> log.warn("Metrics listener failed on {}", metric.meter(), e)));
+        e -> {
+          AsyncLog.write(() -> log.warn("Metrics listener failed on {}", metric.meter(), e));
+          callbackFailed(e);
+        });
   }
 
   /** Replaces the observer, or removes it if null. */
@@ -167,6 +188,7 @@ public final class Measurements {
           e -> {
             observer.compareAndSet(current, null); // it may have been replaced meanwhile
             AsyncLog.write(() -> transportLog.warn("Traffic observer failed and was removed", e));
+            callbackFailed(e);
           });
     }
   }

@@ -49,7 +49,7 @@ final class NodeLifecycle {
   NodeLifecycle(Config config, Session.Factory sessionFactory) {
     this.config = config;
     this.sessionFactory = sessionFactory;
-    measurements = new Measurements(config.metricsListener());
+    measurements = Measurements.of(config);
   }
 
   void start() {

@@ -78,7 +78,7 @@ public final class SimNode implements NetworkEndpoint {
     this.world = world;
     this.address = address;
     this.config = config;
-    measurements = new Measurements(config.metricsListener());
+    measurements = Measurements.of(config);
     gate = new ProcessGate(this, world);
     publishName();
   }
