@@ -53,6 +53,7 @@ class ArchitectureTest {
     assertThat(creators)
         .containsExactlyInAnyOrder(
             "AsyncLog",
+            "CleanThreads",
             "Deadlines",
             "Guard",
             "MockTransport",
@@ -62,6 +63,20 @@ class ArchitectureTest {
             "StreamClient",
             "StreamThreads",
             "ThreadedSession");
+  }
+
+  @Test
+  void noThreadInheritsFromItsCreator() {
+    var creators =
+        LIBRARY.stream()
+            .flatMap(type -> type.getAccessesFromSelf().stream())
+            .filter(
+                to ->
+                    to.getTargetOwner().isEquivalentTo(Thread.class)
+                        && to.getName().equals("<init>"))
+            .map(access -> access.getOriginOwner().getSimpleName());
+
+    assertThat(creators).containsOnly("CleanThreads");
   }
 
   static Stream<Arguments> rules() {

@@ -6,6 +6,7 @@ import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.SettingText;
 import io.memberlist.internal.file.WholeFile;
+import io.memberlist.internal.guard.CleanThreads;
 import io.memberlist.internal.net.FormerMember;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.join");
 
   private final Object writeLock = new Object();
+  private final CleanThreads threads = CleanThreads.withCurrentLoader();
   private final Path file;
   private final EventDelegate next;
   private final Map<String, String> lines = new TreeMap<>();
@@ -214,9 +216,7 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
   private void startWrite(Runnable write) {
     try {
       // Not the common pool: after one failure, it queues further tasks without starting a worker.
-      var writer = new Thread(write, "memberlist-peers-file");
-      writer.setDaemon(true);
-      writer.start();
+      threads.newThread("memberlist-peers-file", write).start();
     } catch (OutOfMemoryError noThread) {
       scheduleWrite();
     }

@@ -3,6 +3,7 @@ package io.memberlist.join;
 import io.memberlist.Memberlist;
 import io.memberlist.MemberlistException;
 import io.memberlist.OperationInterruptedException;
+import io.memberlist.internal.guard.Guard;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
@@ -175,9 +176,7 @@ public final class RetryingJoin implements AutoCloseable {
     }
 
     private Thread daemonThread(Runnable task) {
-      var thread = new Thread(task, "memberlist-" + memberlist.config().name() + "-join");
-      thread.setDaemon(true);
-      return thread;
+      return Guard.newDaemonThread(memberlist.config().name(), "join", task);
     }
 
     private static void requireNotNegative(String name, long value) {

@@ -1,7 +1,7 @@
 package io.memberlist.transport;
 
 import io.memberlist.internal.guard.AsyncLog;
-import io.memberlist.internal.guard.Guard;
+import io.memberlist.internal.guard.CleanThreads;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.metrics.Metric;
 import io.memberlist.metrics.Statistics;
@@ -37,6 +37,7 @@ public final class MockTransport implements Transport {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.transport");
   private static final int QUEUE_CAPACITY = 1024;
 
+  private final CleanThreads clean = CleanThreads.withCurrentLoader();
   private final MockNetwork network;
   private final String name;
   private final int port;
@@ -57,7 +58,7 @@ public final class MockTransport implements Transport {
   }
 
   private Thread newThread(Runnable work) {
-    var thread = Guard.newDaemonThread(name, "udp-0", work);
+    var thread = clean.newThread("memberlist-" + name + "-udp-0", work);
     threads.add(thread);
     return thread;
   }

@@ -60,6 +60,7 @@ class ArchitectureTest {
               + "|java\\.util\\.concurrent\\.(Executors\\.new.*|\\w*Pool\\w*\\.(<init>|commonPool))"
               + "|java\\.util\\.concurrent\\.CompletableFuture\\.(.*Async|.*Timeout|.*Executor)"
               + "|.*\\.(newThread|newDaemonThread|parallelStream)"
+              + "|.*\\.CleanThreads\\.(named|numbered|isolate)|.*\\.ApplicationThreads\\.perJob"
               + "|org\\.springframework\\..*(TaskExecutor|TaskScheduler)\\.<init>"
               + "|reactor\\.core\\.scheduler\\.Schedulers\\..*");
 
@@ -70,6 +71,7 @@ class ArchitectureTest {
    */
   private static final List<String> THREAD_CREATORS =
       List.of(
+          "ApplicationThreads",
           "CommitRepeats",
           "Heartbeats",
           "JdbcSeeds",
@@ -103,6 +105,16 @@ class ArchitectureTest {
             .collect(toSet());
 
     assertThat(creators).containsExactlyInAnyOrderElementsOf(THREAD_CREATORS);
+  }
+
+  /** These would pass a request's inheritable thread-locals on, unlike {@code CleanThreads}. */
+  @Test
+  void noThreadInheritsFromItsCreator() {
+    var inheriting = "(Thread|CustomizableThreadFactory|SimpleAsyncTaskExecutor)\\.<init>";
+
+    assertThat(STARTER.stream().flatMap(type -> type.getAccessesFromSelf().stream()))
+        .noneMatch(
+            to -> (to.getTargetOwner().getSimpleName() + "." + to.getName()).matches(inheriting));
   }
 
   private boolean createsThreads(JavaAccess<?> access) {

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
+import io.memberlist.internal.guard.Guard;
 import io.memberlist.spring.autoconfigure.MemberlistConfigCustomizer;
 import io.memberlist.spring.cluster.ClusterEvent;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.cluster.RunOnCoordinator;
+import io.memberlist.spring.event.NodeJoinedEvent;
 import io.memberlist.spring.request.ClusterRequest;
 import io.memberlist.spring.request.ClusterRequestHandler;
 import io.memberlist.spring.request.ClusterRequests;
@@ -22,7 +24,6 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
@@ -38,7 +39,9 @@ import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** No callback runs as the tenant of an earlier caller who happened to need a new worker. */
+/**
+ * No callback runs as the tenant of whoever has started the node, or happened to need a new thread.
+ */
 @Tag("boot")
 class InheritedValuesTest {
 
@@ -46,16 +49,11 @@ class InheritedValuesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final ThreadLocal<String> TENANT = new InheritableThreadLocal<>();
   private static final Queue<Callback> CALLBACKS = new ConcurrentLinkedQueue<>();
-  private static final AtomicLong CREATED = new AtomicLong();
 
-  /** Numbers threads in the order of their creation, which works for virtual ones too. */
-  private static final ThreadLocal<Long> THREAD_NUMBER =
-      new InheritableThreadLocal<>() {
-        @Override
-        protected Long childValue(Long parent) {
-          return CREATED.incrementAndGet();
-        }
-      };
+  private static final ThreadLocal<Boolean> IS_TEST = ThreadLocal.withInitial(() -> false);
+
+  /** Stands for the loader of a fat jar, which is not the system's. */
+  private static final ClassLoader APPLICATION = new ClassLoader(Shop.class.getClassLoader()) {};
 
   private static final List<Call> CALLS =
       List.of(
@@ -85,7 +83,11 @@ class InheritedValuesTest {
 
   private record Call(String name, BiConsumer<Instance, Instance> action) {}
 
-  private record Callback(String kind, String tenant) {}
+  private record Callback(String kind, String tenant, ClassLoader loader) {
+    boolean isClean() {
+      return tenant == null && loader == APPLICATION;
+    }
+  }
 
   private record Instance(TestApplication application, Channel channel) {
     <T> T bean(Class<T> type) {
@@ -105,6 +107,11 @@ class InheritedValuesTest {
     @EventListener
     public void ordered(Ordered event) {
       note("listener");
+    }
+
+    @EventListener
+    public void joined(NodeJoinedEvent event) {
+      note("member listener");
     }
 
     @ClusterRequestHandler
@@ -153,38 +160,39 @@ class InheritedValuesTest {
 
   /** Records a callback, unless it runs on the test's own thread, as a local eviction does. */
   private static void note(String kind) {
-    if (!Long.valueOf(0).equals(THREAD_NUMBER.get())) {
-      CALLBACKS.add(new Callback(kind, TENANT.get()));
+    if (!IS_TEST.get()) {
+      CALLBACKS.add(
+          new Callback(kind, TENANT.get(), Thread.currentThread().getContextClassLoader()));
     }
   }
 
   @AfterEach
   void clear() {
     TENANT.remove();
-    THREAD_NUMBER.remove();
+    IS_TEST.remove();
+    CALLBACKS.clear();
   }
 
   @ParameterizedTest
   @EnumSource
-  void callbacksHaveTheValueFromBeforeStartup(Threads threads) {
+  void callbacksHaveNoTenantAndTheApplicationsLoader(Threads threads) {
     assumeTrue(threads != Threads.VIRTUAL || Runtime.version().feature() >= 21);
     TENANT.set(STARTUP);
-    THREAD_NUMBER.set(0L);
-    try (var first = start(threads, "a", "");
-        var second = start(threads, "b", first.seed())) {
+    IS_TEST.set(true);
+    try (var first = Guard.withClassLoader(APPLICATION, () -> start(threads, "a", ""));
+        var second = Guard.withClassLoader(APPLICATION, () -> start(threads, "b", first.seed()))) {
       var a = instance(first);
       var b = instance(second);
       await()
           .until(
               () -> first.memberlist().numMembers() == 2 && second.memberlist().numMembers() == 2);
       await().until(a.bean(MemberlistCoordinator.class)::isCoordinator);
+      await().until(() -> CALLBACKS.stream().anyMatch(each -> each.kind.equals("member listener")));
       var softly = new SoftAssertions();
+      softly.assertThat(CALLBACKS).as("startup").allMatch(Callback::isClean);
       try {
         for (var call : CALLS) {
-          softly
-              .assertThat(callbacksAfter(call, a, b))
-              .as(call.name)
-              .allMatch(callback -> STARTUP.equals(callback.tenant));
+          softly.assertThat(callbacksAfter(call, a, b)).as(call.name).allMatch(Callback::isClean);
         }
       } finally {
         released.complete(null);
@@ -216,11 +224,11 @@ class InheritedValuesTest {
   }
 
   /** Blocks one worker after another, until the node has to create one. */
+  @SuppressWarnings("deprecation") // Java 17 has no threadId().
   private void occupyIdleWorkers(Instance instance) {
-    long newest;
+    long newest = new Thread(() -> {}).getId(); // Ids grow, also those of virtual threads.
     long occupied;
     do {
-      newest = CREATED.get();
       var worker = new CompletableFuture<Long>();
       instance
           .application
@@ -229,10 +237,10 @@ class InheritedValuesTest {
           .execute(
               () -> {
                 note("channel task");
-                worker.complete(THREAD_NUMBER.get());
+                worker.complete(Thread.currentThread().getId());
                 released.join();
               });
-      assertThat(worker).succeedsWithin(PATIENCE).as("the inherited number").isNotNull();
+      assertThat(worker).succeedsWithin(PATIENCE);
       occupied = worker.join();
     } while (occupied <= newest);
   }

@@ -1,5 +1,6 @@
 package io.memberlist.test;
 
+import io.memberlist.internal.guard.CleanThreads;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.time.Duration;
@@ -36,9 +37,7 @@ final class WaitingThread implements AutoCloseable {
 
   static WaitingThread watch(Thread test, VirtualTime time) {
     var waiting = new WaitingThread(test, time);
-    var watcher = new Thread(waiting::run, "memberlist-virtual-time");
-    watcher.setDaemon(true);
-    watcher.start();
+    CleanThreads.withCurrentLoader().newThread("memberlist-virtual-time", waiting::run).start();
     return waiting;
   }
 

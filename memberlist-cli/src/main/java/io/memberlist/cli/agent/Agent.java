@@ -6,6 +6,7 @@ import io.memberlist.MemberlistException;
 import io.memberlist.SettingText;
 import io.memberlist.cli.Json;
 import io.memberlist.cli.VersionCommand;
+import io.memberlist.internal.guard.CleanThreads;
 import io.memberlist.transport.Address;
 import io.memberlist.transport.NetTransport;
 import io.memberlist.transport.Transport;
@@ -78,9 +79,9 @@ final class Agent {
 
   void joinInBackground(List<String> seeds) {
     if (!SettingText.seeds(seeds).isEmpty()) {
-      var thread = new Thread(() -> joinAtStart(seeds), "memberlist-join-at-start");
-      thread.setDaemon(true);
-      thread.start();
+      CleanThreads.withCurrentLoader()
+          .newThread("memberlist-join-at-start", () -> joinAtStart(seeds))
+          .start();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.memberlist.cli.agent;
 
 import io.memberlist.cli.Json;
+import io.memberlist.internal.guard.CleanThreads;
 import io.memberlist.transport.Address;
 import io.memberlist.transport.AdvertisedAddress;
 import io.memberlist.transport.PacketListener;
@@ -35,11 +36,7 @@ final class FaultyTransport implements Transport {
     this.trace = trace;
     this.delayed =
         Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              var thread = new Thread(task, "memberlist-" + nodeName + "-delay");
-              thread.setDaemon(true);
-              return thread;
-            });
+            CleanThreads.withCurrentLoader().named("memberlist-" + nodeName + "-delay"));
   }
 
   @Override

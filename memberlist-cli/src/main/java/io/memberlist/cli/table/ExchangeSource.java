@@ -10,6 +10,7 @@ import io.memberlist.cli.AccessOptions;
 import io.memberlist.internal.codec.CodecSettings;
 import io.memberlist.internal.codec.NonceSource;
 import io.memberlist.internal.codec.StreamCodec;
+import io.memberlist.internal.guard.CleanThreads;
 import io.memberlist.internal.net.NameServerException;
 import io.memberlist.internal.net.Resolver;
 import io.memberlist.internal.net.Seed;
@@ -108,12 +109,7 @@ final class ExchangeSource implements Source {
    */
   private static <T> T first(List<Callable<T>> attempts) throws IOException {
     var threads =
-        Executors.newCachedThreadPool(
-            task -> {
-              var thread = new Thread(task, "memberlist-ask");
-              thread.setDaemon(true);
-              return thread;
-            });
+        Executors.newCachedThreadPool(CleanThreads.withCurrentLoader().named("memberlist-ask"));
     try {
       var ended = new ExecutorCompletionService<T>(threads);
       Throwable failure = null;

@@ -297,11 +297,7 @@ final class HandlerQueue {
 
   private void startWorker() {
     host.scheduleSelfCheck();
-    host.executePooled(this::drain, this::startWorkerLater);
-  }
-
-  private void startWorkerLater() {
-    if (!closed) {
+    if (!host.execute(this::drain) && !closed) {
       host.scheduleAt(host.uptime() + WORKER_RETRY_NANOS, this::startWorker);
     }
   }

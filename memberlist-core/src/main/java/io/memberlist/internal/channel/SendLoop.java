@@ -62,11 +62,9 @@ final class SendLoop {
   }
 
   private void startWorker() {
-    host.executePooled(this::runWhileWanted, this::startWorkerLater);
-  }
-
-  private void startWorkerLater() {
-    host.scheduleAt(host.uptime() + RETRY_NANOS, this::startWorker);
+    if (!host.execute(this::runWhileWanted)) {
+      host.scheduleAt(host.uptime() + RETRY_NANOS, this::startWorker);
+    }
   }
 
   private void runWhileWanted() {

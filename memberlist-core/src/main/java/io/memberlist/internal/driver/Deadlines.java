@@ -27,13 +27,9 @@ final class Deadlines {
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
-  /** Starts the thread now, so that it inherits nothing from whoever schedules first. */
+  /** Starts the thread now, with the node's class loader and before threads can run short. */
   void start() {
     executor.prestartCoreThread();
-  }
-
-  boolean isCurrentThread() {
-    return threads.contains(Thread.currentThread());
   }
 
   private Thread register(Thread thread) {

@@ -4,6 +4,7 @@ import io.memberlist.Config;
 import io.memberlist.Node;
 import io.memberlist.Problem;
 import io.memberlist.internal.guard.AsyncLog;
+import io.memberlist.internal.guard.CleanThreads;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.Logs;
@@ -47,6 +48,7 @@ final class ThreadedSession implements Session {
   private static final Duration PROTOCOL_STOP_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration DELIVERY_STOP_TIMEOUT = Duration.ofSeconds(3);
 
+  private final CleanThreads threads = CleanThreads.withCurrentLoader();
   private final Transport transport;
   private final ThreadedRuntime runtime;
   private final Logs logs;
@@ -136,7 +138,9 @@ final class ThreadedSession implements Session {
     Guard.run(() -> logs.state().log(Level.ERROR, text, cause), e -> {});
     Guard.repeat(
         () -> {
-          Guard.newDaemonThread(name, "end", () -> onFailure.accept(this, cause)).start();
+          threads
+              .newThread("memberlist-" + name + "-end", () -> onFailure.accept(this, cause))
+              .start();
           return false;
         },
         e -> {}); // retried, because the system may be out of threads for a while

@@ -41,9 +41,7 @@ public final class AsyncLog {
   private AsyncLog() {}
 
   private static Thread newThread(Runnable body) {
-    var thread = new Thread(body, "memberlist-log");
-    thread.setDaemon(true);
-    return thread;
+    return new CleanThreads(AsyncLog.class.getClassLoader()).newThread("memberlist-log", body);
   }
 
   /** Runs the body of a thread with asynchronous logging. */

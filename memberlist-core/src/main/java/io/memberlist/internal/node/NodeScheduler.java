@@ -7,7 +7,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,27 +58,12 @@ public interface NodeScheduler extends Executor {
   void onProtocolError(Throwable error);
 
   /**
-   * Runs a task on a worker, where it may block. The worker may have the caller's inheritable
-   * thread-locals.
+   * Runs a task on a worker, where it may block.
    *
    * @throws RejectedExecutionException if the node is shut down, or no thread is available
    */
   @Override
   void execute(Runnable task);
-
-  /**
-   * Runs a task on a pooled worker, which has none of the caller's inheritable thread-locals.
-   *
-   * @param onRejected gets what {@link #execute} would throw, possibly later, and must not block.
-   *     During a shutdown, the task may be dropped without this call.
-   */
-  default void executePooled(Runnable task, Consumer<RejectedExecutionException> onRejected) {
-    try {
-      execute(task);
-    } catch (RejectedExecutionException e) {
-      onRejected.accept(e);
-    }
-  }
 
   /**
    * Schedules an action, which must not block, for a value of {@link #nanoTime}.

@@ -22,6 +22,7 @@ import io.memberlist.spring.event.NodeSuspectedEvent;
 import io.memberlist.spring.event.NodeUpdatedEvent;
 import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.lifecycle.Phases;
+import io.memberlist.spring.internal.thread.ApplicationThreads;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.time.Instant;
@@ -185,7 +186,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
       return List.of();
     }
     var text =
-        describeListener(running.getStackTrace())
+        describeListener(running.thread.getStackTrace())
             + " has not returned for "
             + Duration.between(since, now).toSeconds()
             + " s; application events queued behind it: "
@@ -201,7 +202,8 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
    * @return false if the wait timed out or the calling thread was interrupted
    */
   public boolean awaitDelivered(Duration limit) {
-    if (Thread.currentThread() == delivery) {
+    var running = delivery;
+    if (running != null && running.thread == Thread.currentThread()) {
       return true;
     }
     try {
@@ -221,7 +223,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
     var started = new DeliveryThread(source);
     forgetUnknownNodes(source);
     delivery = started;
-    started.start();
+    started.thread.start();
   }
 
   /**
@@ -254,20 +256,20 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
     return Phases.EVENTS;
   }
 
-  private final class DeliveryThread extends Thread {
+  private final class DeliveryThread {
+    private final Thread thread;
     private final Memberlist source;
     private volatile boolean abandoned;
     private volatile @Nullable Instant busySince;
 
     DeliveryThread(Memberlist source) {
-      super("memberlist-" + source.config().name() + "-events");
       this.source = source;
-      setDaemon(true);
+      var name = "memberlist-" + source.config().name() + "-events";
+      thread = ApplicationThreads.of(publisher).newThread(name, this::run);
     }
 
     /** Delivers events until stopped, and continues with the next one if a listener throws. */
-    @Override
-    public void run() {
+    private void run() {
       while (!abandoned) {
         try {
           var next = queue.take();
@@ -295,18 +297,18 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
 
     void drainAndStop() {
       queue.endDelivery();
-      if (this == Thread.currentThread()) {
+      if (thread == Thread.currentThread()) {
         return;
       }
       try {
-        join(DRAIN_TIMEOUT_MILLIS);
+        thread.join(DRAIN_TIMEOUT_MILLIS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
-      if (isAlive()) {
+      if (thread.isAlive()) {
         abandoned = true;
         int dropped = queue.clear();
-        interrupt();
+        thread.interrupt();
         log.warn("Dropped {} undelivered events at shutdown", dropped);
       }
     }

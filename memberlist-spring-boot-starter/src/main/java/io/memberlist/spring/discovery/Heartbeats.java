@@ -9,6 +9,7 @@ import io.memberlist.spring.event.NodeEvent;
 import io.memberlist.spring.event.NodeLeftEvent;
 import io.memberlist.spring.event.NodeSuspectedEvent;
 import io.memberlist.spring.internal.Listeners;
+import io.memberlist.spring.internal.thread.ApplicationThreads;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
@@ -24,7 +25,6 @@ import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * Notifies Spring Cloud when the discovered instances change. Publishes at most one {@link
@@ -75,8 +75,7 @@ public final class Heartbeats
   public Heartbeats(Instances instances, ApplicationEventPublisher publisher, String node) {
     this.instances = instances;
     this.publisher = publisher;
-    var threads = new CustomizableThreadFactory("memberlist-" + node + "-heartbeat-");
-    threads.setDaemon(true);
+    var threads = ApplicationThreads.of(publisher).numbered("memberlist-" + node + "-heartbeat-");
     // The policy drops a check that is scheduled after close().
     this.timer = new ScheduledThreadPoolExecutor(1, threads, new DiscardPolicy());
   }

@@ -1,29 +1,56 @@
 package io.memberlist.spring.shortage;
 
+import static net.bytebuddy.matcher.ElementMatchers.is;
+import static net.bytebuddy.matcher.ElementMatchers.named;
+
+import io.memberlist.internal.guard.CleanThreads;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import net.bytebuddy.agent.ByteBuddyAgent;
+import net.bytebuddy.agent.builder.AgentBuilder;
+import net.bytebuddy.asm.Advice;
 
 /**
- * Makes the creation of threads fail as at a limit of processes. {@link Thread}'s constructor asks
- * each inheritable thread-local of the creator for the child's value, and this one then throws. It
- * reaches the thread that has created it, and all threads that descend from that one.
+ * Makes the creation of threads fail as at a limit of processes. It reaches the thread that has
+ * created it, and all threads that descend from that one. {@link Thread}'s constructor asks each
+ * inheritable thread-local of the creator for the child's value, and this one then throws. The
+ * product's own threads inherit nothing, so {@link CleanThreads} is instrumented to do the same.
  */
-final class ThreadShortage implements AutoCloseable {
+public final class ThreadShortage implements AutoCloseable {
 
-  private final ThreadLocal<Boolean> exempt = ThreadLocal.withInitial(() -> false);
-  private final InheritableThreadLocal<Boolean> included =
+  private static final ThreadLocal<ThreadShortage> INCLUDED =
       new InheritableThreadLocal<>() {
         @Override
-        protected Boolean childValue(Boolean value) {
-          if (!exempt.get() && refusedCreators.test(Thread.currentThread())) {
-            refusals.incrementAndGet();
-            throw new OutOfMemoryError("unable to create native thread");
+        protected ThreadShortage childValue(ThreadShortage shortage) {
+          if (shortage != null) {
+            shortage.refuseIfShort();
           }
-          return value;
+          return shortage;
         }
       };
 
+  static {
+    new AgentBuilder.Default()
+        .disableClassFormatChanges()
+        .with(AgentBuilder.RedefinitionStrategy.RETRANSFORMATION)
+        .type(is(CleanThreads.class))
+        .transform(
+            (type, description, loader, module, domain) ->
+                type.visit(Advice.to(NewThread.class).on(named("newThread"))))
+        .installOn(ByteBuddyAgent.install());
+  }
+
+  static final class NewThread {
+    @Advice.OnMethodEnter
+    static void enter(
+        @Advice.Argument(0) String name,
+        @Advice.Argument(value = 1, readOnly = false) Runnable body) {
+      body = include(name, body);
+    }
+  }
+
+  private final ThreadLocal<Boolean> exempt = ThreadLocal.withInitial(() -> false);
   private volatile Predicate<Thread> refusedCreators = creator -> false;
   private final AtomicInteger refusals = new AtomicInteger();
 
@@ -31,8 +58,30 @@ final class ThreadShortage implements AutoCloseable {
     includeCurrentThread();
   }
 
+  /** Refuses a clean thread, or passes the creator's shortage on to it. */
+  public static Runnable include(String name, Runnable body) {
+    var shortage = INCLUDED.get();
+    if (shortage == null) {
+      return body;
+    }
+    if (!name.equals("memberlist-thread-factory")) { // The factory that it calls may be exempt.
+      shortage.refuseIfShort();
+    }
+    return () -> {
+      shortage.includeCurrentThread();
+      body.run();
+    };
+  }
+
+  private void refuseIfShort() {
+    if (!exempt.get() && refusedCreators.test(Thread.currentThread())) {
+      refusals.incrementAndGet();
+      throw new OutOfMemoryError("unable to create native thread");
+    }
+  }
+
   void includeCurrentThread() {
-    included.set(true);
+    INCLUDED.set(this);
   }
 
   void begin(Predicate<Thread> creators) {
@@ -69,6 +118,6 @@ final class ThreadShortage implements AutoCloseable {
   @Override
   public void close() {
     end();
-    included.remove();
+    INCLUDED.remove();
   }
 }

@@ -12,6 +12,7 @@ import io.memberlist.cluster.internal.handoff.NoThreadException;
 import io.memberlist.spring.internal.jobs.JobCall.Due;
 import io.memberlist.spring.internal.jobs.JobCall.Granted;
 import io.memberlist.spring.internal.jobs.JobRun.Cause;
+import io.memberlist.spring.internal.thread.ApplicationThreads;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +32,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.ClassUtils;
@@ -41,8 +41,6 @@ public final class JobRunner {
 
   /** The meter tag value shared by all {@code runOnce} jobs, whose names are chosen at run time. */
   static final String NAMED_IN_CODE = "other";
-
-  private static final Executor NEW_THREAD = new SimpleAsyncTaskExecutor("late-");
 
   /**
    * How long to wait for the election to say whether a job may run now. The answer normally comes
@@ -58,6 +56,7 @@ public final class JobRunner {
   private final BooleanSupplier alone;
   private final @Nullable ConfigurableApplicationContext context;
   private final TaskDecorator decorator;
+  private final Executor newThread;
   private final ManualRuns manualRuns;
   private final Map<String, JobTimes> times = new ConcurrentHashMap<>();
 
@@ -89,7 +88,9 @@ public final class JobRunner {
     this.alone = alone;
     this.context = context;
     decorator = new SchedulerDecorator(context == null ? null : context.getBeanFactory());
-    manualRuns = new ManualRuns(node, this);
+    var threads = ApplicationThreads.of(context);
+    newThread = ApplicationThreads.perJob(threads, "late-");
+    manualRuns = new ManualRuns(node, this, ApplicationThreads.perJob(threads, "run-now-"));
   }
 
   public Coordinator coordinator() {
@@ -308,7 +309,7 @@ public final class JobRunner {
    * with a concurrency limit could otherwise block the election.
    */
   private Consumer<Turn> onScheduler(@Nullable Executor own, Consumer<Turn> late) {
-    return turn -> HandOff.to(NEW_THREAD, () -> submit(own, () -> late.accept(turn)));
+    return turn -> HandOff.to(newThread, () -> submit(own, () -> late.accept(turn)));
   }
 
   private void submit(@Nullable Executor own, Runnable job) {
@@ -335,7 +336,7 @@ public final class JobRunner {
         context == null
             ? null
             : context.getBeanFactory().getBeanProvider(TaskScheduler.class).getIfUnique();
-    return scheduler instanceof Executor executor ? executor : NEW_THREAD;
+    return scheduler instanceof Executor executor ? executor : newThread;
   }
 
   private static Optional<Turn> await(CompletableFuture<Optional<Turn>> answer) {

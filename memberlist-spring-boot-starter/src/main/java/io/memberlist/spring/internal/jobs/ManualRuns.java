@@ -19,7 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 /**
@@ -29,7 +28,7 @@ import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 public final class ManualRuns implements SmartLifecycle {
 
   /** Starts a thread per run, so that a job can run even while another blocks the scheduler. */
-  private static final Executor NEW_THREAD = new SimpleAsyncTaskExecutor("run-now-");
+  private final Executor newThread;
 
   private final Memberlist node;
   private final JobRunner runner;
@@ -39,7 +38,8 @@ public final class ManualRuns implements SmartLifecycle {
   private final RateLimitedLog refusals = RateLimitedLog.of(JobGuard.log, System::nanoTime);
   private volatile Set<String> switchedOff = Set.of();
 
-  ManualRuns(Memberlist node, JobRunner runner) {
+  ManualRuns(Memberlist node, JobRunner runner, Executor newThread) {
+    this.newThread = newThread;
     this.node = node;
     this.runner = runner;
     requests = RunRequests.open(node, runner.election(), this::start);
@@ -86,7 +86,7 @@ public final class ManualRuns implements SmartLifecycle {
             },
             // If the run has already ended, this thread may complete the result when no new thread
             // is available: the caller cannot have attached a blocking stage yet.
-            run.isDone() ? task -> HandOff.orRunHere(NEW_THREAD, task) : this::onNewThread);
+            run.isDone() ? task -> HandOff.orRunHere(newThread, task) : this::onNewThread);
     return result;
   }
 
@@ -97,7 +97,7 @@ public final class ManualRuns implements SmartLifecycle {
    */
   private void onNewThread(Runnable completion) {
     try {
-      HandOff.to(NEW_THREAD, completion);
+      HandOff.to(newThread, completion);
     } catch (NoThreadException e) {
       var unused =
           requests
@@ -142,7 +142,7 @@ public final class ManualRuns implements SmartLifecycle {
       return refuse(Reason.ALREADY_RUNNING, job, turn);
     }
     try {
-      HandOff.to(NEW_THREAD, () -> run(method, run));
+      HandOff.to(newThread, () -> run(method, run));
     } catch (NoThreadException e) {
       run.close();
       JobGuard.log.error("Could not run {} on demand: {}", job, e.getMessage());

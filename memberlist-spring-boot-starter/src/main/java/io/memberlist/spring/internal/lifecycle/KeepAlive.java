@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.lifecycle;
 
+import io.memberlist.internal.guard.CleanThreads;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +48,8 @@ public final class KeepAlive implements AutoCloseable {
               + " memberlist.keep-alive=true to keep it running as a cluster member");
       return;
     }
-    var thread = new Thread(this::awaitClose, "memberlist-keep-alive");
+    var thread =
+        CleanThreads.withCurrentLoader().newThread("memberlist-keep-alive", this::awaitClose);
     thread.setDaemon(false);
     thread.start();
     log.info(

@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.transaction;
 
 import io.memberlist.cluster.internal.handoff.HandOff;
 import io.memberlist.cluster.internal.handoff.NoThreadException;
+import io.memberlist.internal.guard.CleanThreads;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -109,12 +110,7 @@ public final class CommitRepeats<T> implements AutoCloseable {
   private static Executor timer() {
     var timer =
         new ScheduledThreadPoolExecutor(
-            1,
-            task -> {
-              var thread = new Thread(task, "memberlist-eviction-repeats");
-              thread.setDaemon(true);
-              return thread;
-            });
+            1, CleanThreads.withCurrentLoader().named("memberlist-eviction-repeats"));
     timer.setKeepAliveTime(1, TimeUnit.SECONDS);
     timer.allowCoreThreadTimeOut(true);
     return task -> timer.schedule(task, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
