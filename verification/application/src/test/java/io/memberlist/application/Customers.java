@@ -1,5 +1,7 @@
 package io.memberlist.application;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +45,7 @@ final class Customers implements AutoCloseable {
       long target = rounds.get(customer) + 1 + deployment.serving().size();
       Await.until(
           "more rounds", () -> threads.get(customer).isDone() || rounds.get(customer) >= target);
-      threads.get(customer).getNow(null);
+      assertThat(threads.get(customer)).isNotCompletedExceptionally();
     }
   }
 

@@ -44,7 +44,7 @@ final class Visitors implements AutoCloseable {
   void awaitRounds() {
     long target = rounds.get() + 1 + clients.size();
     Await.until("more rounds of the visitors", () -> thread.isDone() || rounds.get() >= target);
-    thread.getNow(null);
+    assertThat(thread).isNotCompletedExceptionally();
   }
 
   private void run() {
