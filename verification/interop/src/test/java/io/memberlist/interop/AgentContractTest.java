@@ -301,7 +301,7 @@ class AgentContractTest {
     var result = ExternalProcess.run(command);
 
     assertThat(result.exitCode()).isEqualTo(2);
-    assertThat(result.output()).contains("Nonsense");
+    assertThat(result.output()).contains(kind.isGo() ? "Nonsense" : "--set number 1");
   }
 
   @ParameterizedTest
