@@ -218,8 +218,8 @@ public abstract class MemberlistConfigProperties {
   private boolean requireNodeNames = false;
 
   /**
-   * Networks whose members are accepted, such as 10.0.0.0/8; empty for all. It does not stop
-   * messages from other networks.
+   * Networks whose members are accepted, such as 10.0.0.0/8; empty for all. An instance in another
+   * network fails to join.
    */
   private List<String> cidrsAllowed = new ArrayList<>();
 

@@ -195,7 +195,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
 
     /**
      * File that holds the keys as a JSON array of base64 strings, primary key first. If writable,
-     * it is rewritten when the actuator endpoint or a key rotation changes the keys. Default: none.
+     * it is rewritten whenever the keys change. Default: none.
      */
     private @Nullable Resource keyringFile;
 
