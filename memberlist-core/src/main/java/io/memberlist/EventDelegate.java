@@ -25,7 +25,9 @@ public interface EventDelegate {
    * is for the local node, and {@link Memberlist#start()} waits for it.
    *
    * <p>A member that restarts under the same name and address before its failure is detected causes
-   * neither a leave nor a join. It causes {@link #notifyUpdate} if its metadata has changed.
+   * {@link #notifyLeave} and then this call, if its tag {@code boot.life} has changed. The Spring
+   * Boot starter draws that tag at each start, and any other member may do so. Without the tag,
+   * such a restart causes at most {@link #notifyUpdate}.
    *
    * @param node the node that is now a member
    */

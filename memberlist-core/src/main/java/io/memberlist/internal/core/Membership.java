@@ -234,6 +234,9 @@ final class Membership {
 
   /** Stores an alive message that is news, and gossips it on. */
   private void accept(MemberRecord record, Alive message, @Nullable Runnable done, long now) {
+    if (record.isMember() && !context.isLocal(record) && record.info().isOfAnotherLife(message)) {
+      endLife(record, now);
+    }
     var before = record.state();
     var known = record.info();
     boolean changed = !known.matches(message);
@@ -255,6 +258,15 @@ final class Membership {
         table.probeNext(older); // the older holder of the address may be gone
       }
     }
+  }
+
+  /**
+   * Reports the end of a member that has restarted unnoticed. Nothing is gossiped, because each
+   * peer sees the new life for itself. A node that has left hears of no leaves, so it assumes one.
+   */
+  private void endLife(MemberRecord record, long now) {
+    table.setState(record, context.left ? NodeState.LEFT : NodeState.DEAD, now);
+    notifier.left(record);
   }
 
   private void notifyChange(MemberRecord record, NodeState before, NodeInfo known) {

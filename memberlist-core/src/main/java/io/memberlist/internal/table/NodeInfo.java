@@ -4,6 +4,7 @@ import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.NodeAddress;
+import io.memberlist.internal.wire.TagCodec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta, byte[] versions) {
 
   public static final int VERSIONS_LENGTH = 6;
+
+  /** The tag whose value a node draws anew at each start, by which its restart is recognised. */
+  public static final String LIFE_TAG = "boot.life";
 
   private static final byte[] NO_VERSIONS = new byte[0];
   private static final byte[] NO_META = new byte[0];
@@ -62,6 +66,17 @@ public record NodeInfo(String name, NodeAddress address, byte @Nullable [] meta,
   /** Compares metadata as the application sees it, where absent and empty are equal. */
   public boolean sameMeta(byte @Nullable [] other) {
     return Arrays.equals(meta == null ? NO_META : meta, other == null ? NO_META : other);
+  }
+
+  /** Returns whether this data and the message both name a life, and not the same one. */
+  public boolean isOfAnotherLife(Alive message) {
+    var known = sameMeta(message.meta()) ? null : life(meta);
+    var announced = known == null ? null : life(message.meta());
+    return announced != null && !announced.equals(known);
+  }
+
+  private static @Nullable String life(byte @Nullable [] meta) {
+    return meta != null && TagCodec.isTagMap(meta) ? TagCodec.decode(meta).get(LIFE_TAG) : null;
   }
 
   public Alive toAlive(int incarnation) {

@@ -7,6 +7,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.Problem;
+import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.event.EventOrigin;
 import io.memberlist.spring.event.JoinSucceededEvent;
 import io.memberlist.spring.event.MemberlistEvent;
@@ -27,6 +28,7 @@ import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -56,10 +58,14 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
   /** The last state that the node reported for each member, by name. Reaped members are removed. */
   private final Map<String, Published> lastPublished = new ConcurrentHashMap<>();
 
+  /** The members from before the node's latest start that it has not heard of since, by name. */
+  private final Map<String, Node> unconfirmed = new LinkedHashMap<>();
+
+  private volatile @Nullable Memberlist started;
   private final AtomicLong messageSequence = new AtomicLong();
   private volatile @Nullable DeliveryThread delivery;
 
-  private record Published(@Nullable Node node, List<String> accusers) {}
+  private record Published(Node node, List<String> accusers) {}
 
   /**
    * Creates a publisher, which delivers no events until it is started.
@@ -77,15 +83,66 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
     this.queue = queue;
   }
 
-  private Published remember(Node node, List<String> accusers) {
-    var before = lastPublished.put(node.name(), new Published(node, accusers));
-    return before == null ? new Published(null, List.of()) : before;
+  private synchronized @Nullable Published remember(Node node, List<String> accusers) {
+    unconfirmed.remove(node.name());
+    return lastPublished.put(node.name(), new Published(node, accusers));
   }
 
   @Override
-  public void notifyJoin(Node node) {
-    var previous = remember(node, List.of()).node;
+  public synchronized void notifyJoin(Node node) {
+    var source = started;
+    if (source != null && node.name().equals(source.config().name())) {
+      lastPublished.values().stream()
+          .map(Published::node)
+          .filter(MemberlistEventPublisher::isMember)
+          .forEach(member -> unconfirmed.put(member.name(), member));
+    } else {
+      reportMissedLeaves(); // The node already knows all members that the same peer has listed.
+      var last = lastPublished.get(node.name());
+      if (last != null && isMember(last.node) && !isSameLife(last.node, node)) {
+        notifyLeave(asLeft(last.node));
+      }
+    }
+    var before = remember(node, List.of());
+    var previous = before == null ? null : before.node;
     queue.addChange(origin -> new NodeJoinedEvent(origin, node, previous));
+  }
+
+  /** Reports the members that went away while the node was stopped, once it has tried to join. */
+  synchronized void reportMissedLeaves() {
+    var source = started;
+    for (var member : List.copyOf(unconfirmed.values())) {
+      if (source != null && source.node(member.name()).isEmpty()) {
+        notifyLeave(asLeft(member));
+        lastPublished.remove(member.name()); // The node has no record that it could reap.
+      }
+    }
+    unconfirmed.clear();
+  }
+
+  private static boolean isMember(Node node) {
+    return !node.state().deadOrLeft();
+  }
+
+  private static boolean isSameLife(Node one, Node other) {
+    var life = one.tags().get(ServiceTags.LIFE);
+    var otherLife = other.tags().get(ServiceTags.LIFE);
+    return one.address().equals(other.address())
+        && (life == null || otherLife == null || life.equals(otherLife));
+  }
+
+  /** A stopped node cannot tell how a member went away, and so reports no failure. */
+  private static Node asLeft(Node member) {
+    return new Node(
+        member.name(),
+        member.addressBytes(),
+        member.port(),
+        member.meta(),
+        NodeState.LEFT,
+        member.incarnation(),
+        Instant.now(),
+        member.versions(),
+        null);
   }
 
   @Override
@@ -98,7 +155,8 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
 
   @Override
   public void notifyUpdate(Node node) {
-    var previous = remember(node, List.of()).node;
+    var before = remember(node, List.of());
+    var previous = before == null ? null : before.node;
     queue.addChange(origin -> new NodeUpdatedEvent(origin, node, previous));
   }
 
@@ -110,7 +168,8 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
 
   @Override
   public void notifyRecover(Node node) {
-    var accusers = remember(node, List.of()).accusers;
+    var before = remember(node, List.of());
+    List<String> accusers = before == null ? List.of() : before.accusers;
     queue.addChange(origin -> new NodeRecoveredEvent(origin, node, accusers));
   }
 
@@ -220,20 +279,25 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
     if (MockedNodes.isMock(source)) {
       return;
     }
-    var started = new DeliveryThread(source);
+    var running = new DeliveryThread(source);
     forgetUnknownNodes(source);
-    delivery = started;
-    started.thread.start();
+    started = source;
+    delivery = running;
+    running.thread.start();
   }
 
   /**
-   * Drops the saved state of members that the node no longer knows, as after a restart. The local
-   * member's state is kept.
+   * Drops the saved state of former members that the node no longer knows, as after a restart. The
+   * local member's state is kept.
    */
   private void forgetUnknownNodes(Memberlist source) {
     lastPublished
-        .keySet()
-        .removeIf(name -> !name.equals(source.config().name()) && source.node(name).isEmpty());
+        .values()
+        .removeIf(
+            last ->
+                !isMember(last.node)
+                    && !last.node.name().equals(source.config().name())
+                    && source.node(last.node.name()).isEmpty());
   }
 
   /** Delivers queued events for up to 2 seconds and drops the rest. */

@@ -12,10 +12,12 @@ import io.memberlist.spring.discovery.ServiceTags;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -47,6 +49,7 @@ public final class NodeTags {
   private final Set<String> omitted = new HashSet<>();
   private Map<String, String> configured;
   private @Nullable Map<String, String> accepted;
+  private @Nullable String life;
   private final List<Runnable> callbacks = new CopyOnWriteArrayList<>();
   private volatile boolean replaced;
 
@@ -230,7 +233,18 @@ public final class NodeTags {
     optional.entrySet().stream()
         .sorted(Comparator.comparing(tag -> !tag.getKey().startsWith(RESERVED)))
         .forEachOrdered(tag -> putIfRoom(all, tag.getKey(), tag.getValue()));
+    // Instances that name no application recognise each other by the names of their tags.
+    if (life != null && starter.containsKey(ServiceTags.APP)) {
+      putIfRoom(all, ServiceTags.LIFE, life);
+    }
     return all;
+  }
+
+  /** Draws the tag by which members notice a restart. It takes only room that no other needs. */
+  synchronized void beginLife() {
+    // A new generator, because a process that is restored from a checkpoint would repeat an old
+    // one.
+    life = HexFormat.of().toHexDigits(new Random().nextInt());
   }
 
   private void putIfRoom(Map<String, String> tags, String name, String value) {

@@ -1,5 +1,7 @@
 package io.memberlist.spring.discovery;
 
+import io.memberlist.internal.table.NodeInfo;
+
 /** Names of the tags by which an application describes itself as an instance of a service. */
 public final class ServiceTags {
 
@@ -35,6 +37,9 @@ public final class ServiceTags {
 
   /** Start time of the node in epoch milliseconds, as a decimal string. */
   public static final String SINCE = "boot.since";
+
+  /** A random text that changes with each start of the node, and at no other time. */
+  public static final String LIFE = NodeInfo.LIFE_TAG;
 
   /** Zone of the application. */
   public static final String ZONE = "zone";

@@ -3,8 +3,8 @@ package io.memberlist.spring.event;
 import io.memberlist.Node;
 
 /**
- * Published when a node has stopped responding and is declared dead. Listeners for {@link
- * NodeLeftEvent} get this event too.
+ * Published when a node has stopped responding and is declared dead, or turns out to have crashed
+ * and restarted. Listeners for {@link NodeLeftEvent} get this event too.
  *
  * <p>The node may only be paused or unreachable, and still be running. If it returns, a {@link
  * NodeJoinedEvent} follows.

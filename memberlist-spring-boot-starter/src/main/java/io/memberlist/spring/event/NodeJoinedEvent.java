@@ -8,9 +8,8 @@ import org.jspecify.annotations.Nullable;
  * Published when a node joins or returns after failing or leaving, and for the local node when it
  * starts. An instance that joins a cluster gets this event for each member that is already there.
  *
- * <p>A member that restarts under the same name and address before its failure is detected causes
- * neither this event nor a {@link NodeLeftEvent}. It causes a {@link NodeUpdatedEvent} if its tags
- * have changed.
+ * <p>A member that crashes and is back before its failure is detected causes a {@link
+ * NodeFailedEvent} and then this event.
  */
 public class NodeJoinedEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;

@@ -123,7 +123,7 @@ class EndpointReadTest {
     assertThat(own.at("/since").asString()).matches(INSTANT);
     assertThat(Instant.parse(own.at("/since").asString())).isBefore(Instant.now());
     assertThat(own.at("/tags").propertyNames())
-        .containsExactly("boot.app", "boot.since", "boot.up", "colour", "version");
+        .containsExactly("boot.app", "boot.life", "boot.since", "boot.up", "colour", "version");
     assertThat(own.at("/tags/colour").asString()).isEqualTo("blue");
     var meta = Base64.getDecoder().decode(own.at("/meta/base64").asString());
     assertThat(meta).isEqualTo(application.memberlist().localNode().meta());

@@ -246,7 +246,7 @@ class EndpointWriteTest {
 
     assertThat(application.post(ROOT + "/tags/a", "{}").status()).isEqualTo(400);
     assertThat(node().localNode().tags())
-        .containsOnlyKeys("boot.app", "boot.since", "boot.up", "colour");
+        .containsOnlyKeys("boot.app", "boot.life", "boot.since", "boot.up", "colour");
     assertThat(application.post(ROOT + "/tags/a", "{\"value\":\"b\"}").status()).isEqualTo(200);
   }
 
