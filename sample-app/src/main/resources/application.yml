@@ -17,7 +17,7 @@ memberlist:
   websocket.enabled: true
   ui:
     enabled: true
-    path: /
+    path: "server:/"
 
 logging.level:
   # Every demo node in this process would log the same changes, so these loggers are quietened.

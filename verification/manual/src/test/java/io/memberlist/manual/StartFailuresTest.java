@@ -63,6 +63,16 @@ class StartFailuresTest {
   }
 
   @Test
+  void anUnprotectedNodeIsOnThePage() {
+    var exposed = "memberlist.bind-addr=0.0.0.0";
+    var key = "memberlist.secret-key=MDEyMzQ1Njc4OWFiY2RlZg==";
+    var unverified = "memberlist.gossip-verify-incoming=false";
+
+    assertDocumented(catchThrowable(() -> Application.start(exposed).close()));
+    assertDocumented(catchThrowable(() -> Application.start(exposed, key, unverified).close()));
+  }
+
+  @Test
   void tooFewSeedsAreOnThePage() {
     var config = Config.local().name("seed").bindAddr("127.0.0.1").bindPort(0).build();
     try (var seed = Memberlist.create(config)) {
