@@ -71,7 +71,10 @@ public abstract class MemberlistConfigProperties {
    */
   private boolean skipInboundLabelCheck = false;
 
-  /** IP address to listen on; 0.0.0.0 means all addresses of this machine. */
+  /**
+   * IP address to listen on; 0.0.0.0 means all addresses of this machine. If it is not set, a node
+   * with neither an encryption key nor memberlist.trusted-network listens on loopback only.
+   */
   private String bindAddr = "0.0.0.0";
 
   /**
