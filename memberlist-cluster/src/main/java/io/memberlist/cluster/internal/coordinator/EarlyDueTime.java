@@ -22,8 +22,7 @@ record EarlyDueTime(Shared shared, String job, long due, Consumer<Turn> later) {
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
   Turns.Call asCall() {
-    return new Turns.Call(
-        true, Period.NONE, this::run, () -> shared.channel().schedule(PATIENCE, this::warn));
+    return new Turns.Call(true, this::run, () -> shared.channel().schedule(PATIENCE, this::warn));
   }
 
   private boolean hasRun() {

@@ -29,6 +29,10 @@ final class JobRecords {
   private final Channel channel;
   private final Clocks clocks;
   private final Map<String, Entry> entries = new LinkedHashMap<>();
+
+  /** The latest run of each job that another instance has reported. */
+  private final Map<String, Entry> elsewhere = new HashMap<>();
+
   private final Map<String, Job.Run> lostRuns = new HashMap<>();
   private final Map<String, Job.Run> lastFailures = new HashMap<>();
   private final Set<String> untold = new LinkedHashSet<>();
@@ -64,6 +68,7 @@ final class JobRecords {
   synchronized void heard(Outcome outcome) {
     var known = entries.get(outcome.job());
     if (known == null || outcome.version() > known.outcome.version()) {
+      elsewhere.put(outcome.job(), new Entry(outcome, channel.nanoTime()));
       put(outcome);
     }
   }
@@ -115,6 +120,7 @@ final class JobRecords {
             .orElse(outcome)
             .job();
     entries.remove(oldest);
+    elsewhere.remove(oldest);
     untold.remove(oldest);
     lastFailures.remove(oldest);
     if (!warned) {
@@ -144,18 +150,14 @@ final class JobRecords {
     return names;
   }
 
-  synchronized boolean knows(String job) {
-    return entries.containsKey(job);
-  }
-
-  /** Returns whether the latest known run of the job is less than a period ago. */
-  synchronized boolean ranWithin(String job, Period period) {
-    var entry = entries.get(job);
+  /** Returns how much of the period is left that began with the job's last run elsewhere. */
+  synchronized long nanosLeftAfterRunElsewhere(String job, Period period) {
+    var entry = elsewhere.get(job);
     if (entry == null) {
-      return false;
+      return 0;
     }
     var run = entry.asOf(channel.nanoTime());
-    return run.ageNanos() + (period.isRate() ? run.durationNanos() : 0) < period.nanos();
+    return period.nanos() - run.ageNanos() - (period.isRate() ? run.durationNanos() : 0);
   }
 
   /** Returns the schedule that the job had at its last run, or null if it had none. */

@@ -57,32 +57,74 @@ class PeriodicScenariosTest extends Scene {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, 140", "false, 150"})
-  void afterAMoveItRunsAPeriodAfterTheLastRunAndThenWhenItsTimerCalls(boolean rate, long due) {
+  @CsvSource({"true, 140, 270", "false, 150, 290"})
+  void afterAMoveItKeepsItsPeriodAlthoughItsTimerCallsSooner(boolean rate, long due, long next) {
     period = new Period(period.length(), rate);
-    var next = rolloutAt(60);
-    assertThat(next.coordinator.election().keepsCall(JOB)).isTrue();
+    var app = rolloutAt(60);
+    assertThat(app.coordinator.election().keepsCall(JOB)).isTrue();
+
     endsAt(160);
-    assertThat(next.coordinator.election().keepsCall(JOB)).isFalse();
+    assertThat(app.coordinator.election().keepsCall(JOB)).isFalse();
     at(190);
+    calls(app);
+    at(300);
+
+    assertThat(ran).containsExactly("a 10", "b " + due, "b " + next);
+  }
+
+  @Test
+  void soDoesAJobWhoseTimerFirstCallsAfterTheMove() {
+    var old = coordinator("a", JOB);
+    at(10);
+    calls(old);
+    endsAt(20);
+    var next = app("b", JOB);
+    pass(2000);
+    old.stop();
+
+    at(30);
+    calls(next);
+    at(150);
+
+    assertThat(ran).containsExactly("a 10", "b 140");
+  }
+
+  @Test
+  void aTimerThatIsInStepAgainRunsTheJobItself() {
+    var next = rolloutAt(60);
+    endsAt(160);
+
+    at(271);
     calls(next);
 
-    assertThat(ran).containsExactly("a 10", "b " + due, "b 190");
+    assertThat(ran).containsExactly("a 10", "b 140", "b 271");
+  }
+
+  @Test
+  void twoTimersOfOneJobDoNotHoldEachOtherBack() {
+    var app = app("a", JOB);
+    calls(app);
+    endsAt(6);
+
+    at(60);
+    period = new Period(period.length(), true, 1);
+    calls(app);
+
+    assertThat(ran).containsExactly("a 5", "a 60");
   }
 
   @ParameterizedTest
-  @CsvSource({"true, 3", "false, 2"})
-  void aCallDuringThatRunFollowsItAtARateButNotWithADelay(boolean rate, int runs) {
+  @CsvSource({"true, 140, 270", "false, 150, 290"})
+  void aCallDuringThatRunIsKeptForTheNextPeriod(boolean rate, long due, long next) {
     period = new Period(period.length(), rate);
-    var next = rolloutAt(25);
-    at(155);
-    calls(next);
-    at(158);
-    assertThat(ran).hasSize(2);
-    endsAt(160);
-    at(161);
+    var app = rolloutAt(25);
 
-    assertThat(ran).hasSize(runs);
+    at(155);
+    calls(app);
+    endsAt(160);
+    at(300);
+
+    assertThat(ran).containsExactly("a 10", "b " + due, "b " + next);
   }
 
   @Test
@@ -97,21 +139,20 @@ class PeriodicScenariosTest extends Scene {
     at(415);
     calls(next);
 
-    assertThat(ran).containsExactly("a 10", "b 140", "b 280", "b 415");
+    assertThat(ran).containsExactly("a 10", "b 140", "b 285", "b 415");
   }
 
   @Test
-  void aFirstRunThatTheStartHasDelayedByMostOfAPeriodIsNotRepeatedAtOnce() {
+  void aFirstRunThatTheStartHasDelayedIsFollowedAPeriodLater() {
     period = new Period(Duration.ofSeconds(7), true);
     var app = app("a", JOB);
     calls(app);
     endsAt(6);
+
     at(7);
     calls(app);
-    assertThat(app.coordinator.election().keepsCall(JOB)).isFalse();
-    at(14);
-    calls(app);
+    at(13);
 
-    assertThat(ran).containsExactly("a 5", "a 14");
+    assertThat(ran).containsExactly("a 5", "a 12");
   }
 }

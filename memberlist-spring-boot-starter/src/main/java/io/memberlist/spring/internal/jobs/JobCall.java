@@ -62,7 +62,7 @@ abstract class JobCall {
     /** The due time of a cron job; null for any other. */
     final @Nullable Instant instant;
 
-    final Period period;
+    volatile Period period;
 
     /** The due times that Spring skips because they passed while this call was late. */
     final List<Instant> leftOut;
@@ -83,6 +83,13 @@ abstract class JobCall {
       this.instant = instant;
       this.period = period;
       this.leftOut = leftOut;
+    }
+
+    /** Records that {@code @Async} takes the call. A fixed delay then counts from a run's start. */
+    void submitted() {
+      if (!period.equals(Period.NONE)) {
+        period = new Period(period.length(), true, period.timer());
+      }
     }
 
     void run() {

@@ -170,7 +170,11 @@ public final class JobGuard implements MethodInterceptor {
   public MethodInterceptor beforeAsync() {
     return call -> {
       var invocation = (ProxyMethodInvocation) call;
-      invocation.setUserAttribute(Caller.class.getName(), caller(invocation));
+      var caller = caller(invocation);
+      if (caller.why instanceof Due due) {
+        due.submitted();
+      }
+      invocation.setUserAttribute(Caller.class.getName(), caller);
       return call.proceed();
     };
   }

@@ -191,6 +191,8 @@ public final class JobRunner {
     }
     if (turn.isEmpty() && own != null) {
       noteRefusal(job, due, own, now);
+    } else if (own != null) {
+      own.granted();
     }
     return turn.map(granted -> scheduledRun(job, granted));
   }
@@ -283,6 +285,10 @@ public final class JobRunner {
   }
 
   void began(JobRun run) {
+    var own = times.get(run.job);
+    if (own != null && run.cause == Cause.SCHEDULER) {
+      own.began();
+    }
     running.add(run);
   }
 

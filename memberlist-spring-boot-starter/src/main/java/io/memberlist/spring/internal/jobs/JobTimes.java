@@ -30,6 +30,9 @@ final class JobTimes {
   private int openCalls;
   private @Nullable Kept kept;
 
+  /** The period, while it counts from a run that the job's timer has not started; else null. */
+  private @Nullable Period offTimer;
+
   /**
    * The first due time whose run the election refused although no other instance was assigned the
    * job; null if there is none.
@@ -79,12 +82,22 @@ final class JobTimes {
    */
   synchronized void kept(Instant now, Period period) {
     kept = kept != null ? kept : new Kept(now, period);
+    offTimer = period;
+  }
+
+  /** Records that a call of the scheduler may run at once. */
+  synchronized void granted() {
+    offTimer = null;
+  }
+
+  /** Records the start of a run that the scheduler triggered. */
+  synchronized void began() {
+    kept = null;
   }
 
   /** Records the end of a run that the scheduler triggered. */
   synchronized void ended() {
     unserved = null;
-    kept = null;
   }
 
   /**
@@ -101,7 +114,7 @@ final class JobTimes {
   /** Returns the job's next start time, assuming that no other instance is assigned the job. */
   synchronized Optional<Instant> nextRun(Instant now, Job.@Nullable Run last, Instant notBefore) {
     var owed = owed(last).map(due -> latest(due, notBefore)).filter(now::isBefore);
-    return earliest(owed, nextCall(now).map(due -> latest(due, notBefore)));
+    return earliest(owed, nextByTimer(now, last).map(due -> latest(due, notBefore)));
   }
 
   /**
@@ -110,9 +123,17 @@ final class JobTimes {
    */
   synchronized Optional<Instant> waitingSince(
       Instant now, Job.@Nullable Run last, Instant notBefore) {
-    return earliest(owed(last), nextCall(now))
+    return earliest(owed(last), nextByTimer(now, last))
         .map(due -> latest(due, notBefore))
         .filter(now::isAfter);
+  }
+
+  /** Returns when the scheduler's next call can run. One that is early waits for its period. */
+  private Optional<Instant> nextByTimer(Instant now, Job.@Nullable Run last) {
+    var period = offTimer;
+    return period == null || last == null || !schedule.hasOnePart()
+        ? nextCall(now)
+        : nextCall(now).map(call -> latest(call, after(period, last.started(), end(last))));
   }
 
   private Optional<Instant> owed(Job.@Nullable Run last) {

@@ -171,9 +171,14 @@ final class Schedule {
     return !declared.isEmpty();
   }
 
-  /** Records the times with which one of the annotations was actually scheduled. */
-  void scheduled(Part part) {
+  boolean hasOnePart() {
+    return declared.size() == 1;
+  }
+
+  /** Records the times with which an annotation was actually scheduled, and returns its index. */
+  int scheduled(Part part) {
     scheduled.add(part);
+    return scheduled.size() - 1;
   }
 
   boolean isScheduled() {

@@ -139,13 +139,15 @@ public final class ScheduledJobs {
     registrar = tasks;
   }
 
-  /** Records the times with which a task was actually scheduled. */
-  synchronized void scheduled(Runnable task, Schedule.Part times) {
-    unscheduled.stream()
-        .filter(job -> isTaskOf(task, job.method, job.proxy))
-        .findFirst()
-        .ifPresent(job -> job.schedule.scheduled(times));
-    unscheduled.removeIf(job -> job.schedule.isScheduled());
+  /**
+   * Records the times with which a task was actually scheduled, and returns its index among the
+   * tasks of its job.
+   */
+  synchronized int scheduled(Runnable task, Schedule.Part times) {
+    var job = unscheduled.stream().filter(each -> isTaskOf(task, each.method, each.proxy));
+    int index = job.findFirst().map(each -> each.schedule.scheduled(times)).orElse(0);
+    unscheduled.removeIf(each -> each.schedule.isScheduled());
+    return index;
   }
 
   /** Returns the bean and method that a task calls, or empty if the task belongs to no job. */

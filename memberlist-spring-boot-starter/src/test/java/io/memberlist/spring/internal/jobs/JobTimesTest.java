@@ -104,14 +104,19 @@ class JobTimesTest {
   }
 
   @Test
-  void afterThatRunItFollowsItsOwnSchedulerAndIsLateIfThatDoesNotCall() {
+  void afterThatRunItKeepsItsPeriodUntilACallOfItsSchedulerRunsAtOnce() {
     var times = kept(DELAY);
+    times.began();
     times.ended();
     var last = run("01:45", "01:50");
 
-    assertThat(times.nextRun(at("01:55"), last, NO_WAIT)).contains(at("02:00"));
-    assertThat(times.waitingSince(at("01:55"), last, NO_WAIT)).isEmpty();
-    assertThat(times.waitingSince(at("02:05"), last, NO_WAIT)).contains(at("02:00"));
+    assertThat(times.nextRun(at("01:55"), last, NO_WAIT)).contains(at("02:50"));
+    assertThat(times.waitingSince(at("02:05"), last, NO_WAIT)).isEmpty();
+    assertThat(times.waitingSince(at("02:55"), last, NO_WAIT)).contains(at("02:50"));
+
+    call(times, "03:00", "03:01");
+    times.granted();
+    assertThat(times.nextRun(at("03:40"), run("03:30", "03:31"), NO_WAIT)).contains(at("04:01"));
   }
 
   @Test
