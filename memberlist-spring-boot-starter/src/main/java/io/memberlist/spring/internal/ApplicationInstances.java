@@ -3,7 +3,6 @@ package io.memberlist.spring.internal;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.spring.discovery.ServiceTags;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
@@ -80,7 +79,7 @@ public final class ApplicationInstances {
 
   /**
    * Returns whether two members take part in the same coordinator election. Application names are
-   * compared case-sensitively.
+   * compared ignoring case.
    */
   public static boolean shareCoordinator(Node one, Node other) {
     return haveSameTag(one, other) && (isNamed(one) || bothOrNeitherHaveMetadata(one, other));
@@ -96,7 +95,10 @@ public final class ApplicationInstances {
   }
 
   private static boolean haveSameTag(Node one, Node other) {
-    return Objects.equals(one.tags().get(ServiceTags.APP), other.tags().get(ServiceTags.APP));
+    var name = one.tags().get(ServiceTags.APP);
+    return name == null
+        ? !isNamed(other)
+        : name.equalsIgnoreCase(other.tags().get(ServiceTags.APP));
   }
 
   private static boolean bothOrNeitherHaveMetadata(Node one, Node other) {

@@ -332,21 +332,16 @@ class JobPlacementTest {
   }
 
   @Test
-  void namesThatDifferOnlyInCaseAreWarnedOf(CapturedOutput output) {
+  void namesThatDifferOnlyInCaseAreOneApplication() {
     withMail("a", "spring.application.name=Shop")
         .run(
             a ->
-                instance("b", joining(a))
+                withMail("b", joining(a))
                     .withPropertyValues("spring.application.name=shop")
                     .run(
                         b ->
                             await()
                                 .atMost(LONG)
-                                .until(
-                                    () ->
-                                        output
-                                            .toString()
-                                            .contains(
-                                                "'Shop' and 'shop' have a coordinator each"))));
+                                .until(() -> coordinator(b).current().equals(Optional.of("a")))));
   }
 }
