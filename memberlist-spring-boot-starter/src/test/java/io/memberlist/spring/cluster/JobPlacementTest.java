@@ -19,7 +19,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -36,8 +39,13 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.config.ScheduledTask;
 
 /** Which instance of a Spring application runs a job, and what it tells of that. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -163,6 +171,103 @@ class JobPlacementTest {
                               .removeBeanDefinition("sender");
                           awaitRunOn("blue");
                         }));
+  }
+
+  @AutoConfiguration(after = MemberlistCoordinatorAutoConfiguration.class)
+  @EnableAsync
+  static class AsyncLibrary {}
+
+  class Export {
+    @Async
+    @Scheduled(cron = "${export}")
+    @RunOnCoordinator
+    public void export() {
+      ran.add("export");
+    }
+  }
+
+  private ApplicationContextRunner withLibrary(String name, String... properties) {
+    return instance(name, properties)
+        .withConfiguration(AutoConfigurations.of(AsyncLibrary.class))
+        .withBean(Export.class, Export::new);
+  }
+
+  @Tag("long")
+  @Test
+  void anAsyncJobOfAWorkerRunsAlthoughOnlyALibraryEnablesAsync(CapturedOutput output) {
+    withLibrary("web", "export=-")
+        .run(
+            web -> {
+              await().atMost(LONG).until(coordinator(web)::isCoordinator);
+              withLibrary("worker", joining(web))
+                  .withPropertyValues("export=* * * * * *")
+                  .run(
+                      worker -> {
+                        await()
+                            .atMost(LONG)
+                            .until(() -> coordinator(worker).current().equals(Optional.of("web")));
+                        awaitRunOn("export");
+                        assertThat(output).doesNotContain("cannot tell");
+                      });
+            });
+  }
+
+  @Tag("long")
+  @Test
+  void aJobLeavesAnInstanceThatCancelsItAndReturnsWhenItIsScheduledAgain() {
+    withMail("blue")
+        .run(
+            blue ->
+                withMail("green", joining(blue))
+                    .run(
+                        green -> {
+                          var scheduling = blue.getBean(ScheduledAnnotationBeanPostProcessor.class);
+                          awaitRunOn("blue");
+
+                          scheduling.getScheduledTasks().forEach(ScheduledTask::cancel);
+                          awaitRunOn("green");
+
+                          scheduling.postProcessAfterInitialization(
+                              blue.getBean("sender"), "sender");
+                          awaitRunOn("blue");
+                        }));
+  }
+
+  /** Has one thread, which {@link #free} keeps busy. */
+  static class BusyScheduler extends ThreadPoolTaskScheduler {
+    private static final long serialVersionUID = 1L;
+    final transient CompletableFuture<Boolean> free = new CompletableFuture<>();
+    final transient CompletableFuture<Boolean> lateRunWaits = new CompletableFuture<>();
+
+    @Override
+    public ScheduledFuture<?> schedule(Runnable task, Instant start) {
+      execute(free::join);
+      var future = super.schedule(task, start);
+      lateRunWaits.complete(true);
+      return future;
+    }
+  }
+
+  @Test
+  void aLateRunDoesNotReachABeanThatWasDestroyedMeanwhile() {
+    instance("a", "memberlist.auto-startup=false")
+        .withBean(BusyScheduler.class)
+        .withBean("daily", Daily.class, Daily::new)
+        .run(
+            context -> {
+              var scheduler = context.getBean(BusyScheduler.class);
+              var election = coordinator(context).election().orElseThrow().election();
+              await().atMost(LONG).until(() -> election.keepsCall("daily.run"));
+              context.getBean(Memberlist.class).start();
+              await().atMost(LONG).until(scheduler.lateRunWaits::isDone);
+
+              ((BeanDefinitionRegistry) context.getBeanFactory()).removeBeanDefinition("daily");
+              scheduler.free.complete(true);
+
+              await().atMost(LONG).until(() -> !election.isBusy());
+              assertThat(ran).doesNotContain("daily");
+              assertThat(coordinator(context).skipped()).isOne();
+            });
   }
 
   class Daily {

@@ -119,8 +119,8 @@ public final class JobRunner {
   }
 
   /**
-   * Adds a scheduled job. {@code task} calls its method, for runs on demand and for calls that were
-   * deferred while the job was unregistered.
+   * Adds a scheduled job. {@code task} calls its method, for the runs that have no task of
+   * Spring's.
    */
   void add(String job, Schedule schedule, Method method, Runnable task) {
     times.put(job, new JobTimes(schedule, Instant.now()));
@@ -174,9 +174,17 @@ public final class JobRunner {
       own.called(instant != null && instant.isAfter(now) ? instant : now);
       var unused = due.returned.thenAccept(own::returned);
     }
-    // While a job's bean is being destroyed, the job is unregistered but Spring still schedules it.
-    // Such a call waits until the job is registered again, and must then go to the new bean.
-    Consumer<JobRun> call = own != null ? late : run -> calls.getOrDefault(job, late).accept(run);
+    // A late run goes to the bean that has the job by then. That also serves a call that comes
+    // while
+    // the bean is being replaced, when the job is unregistered but Spring still schedules it.
+    Consumer<JobRun> call =
+        run -> {
+          if (times.get(job) == own) {
+            late.accept(run);
+          } else {
+            runOnCurrentBean(run);
+          }
+        };
     var later = onScheduler(due.scheduler, turn -> call.accept(scheduledRun(job, turn)));
     Optional<Turn> turn;
     if (isAlone()) {
@@ -210,14 +218,24 @@ public final class JobRunner {
 
   /**
    * Offers to run a job for a due time that passed before this instance's scheduler started. If the
-   * election permits that, {@code late} runs on the scheduler.
+   * election permits that, the job runs on the scheduler.
    */
-  void supply(String job, Instant due, Executor scheduler, Consumer<JobRun> late) {
+  void supply(String job, Instant due, Executor scheduler) {
     election.due(
         job,
         due,
         CompletableFuture.completedFuture(Optional.empty()),
-        onScheduler(scheduler, turn -> late.accept(scheduledRun(job, turn))));
+        onScheduler(scheduler, turn -> runOnCurrentBean(scheduledRun(job, turn))));
+  }
+
+  private void runOnCurrentBean(JobRun run) {
+    var call = calls.get(run.job);
+    if (call != null) {
+      call.accept(run);
+    } else {
+      election.skipCall(run.job, "its task was cancelled or its bean destroyed before it began");
+      run.close();
+    }
   }
 
   private JobRun scheduledRun(String job, Turn turn) {

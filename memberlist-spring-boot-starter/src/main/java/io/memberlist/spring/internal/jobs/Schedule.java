@@ -73,6 +73,7 @@ final class Schedule {
 
   private final Instant created = Instant.now();
   private Duration initialDelay = Duration.ZERO;
+  private int cancelled;
 
   private Schedule() {}
 
@@ -179,6 +180,16 @@ final class Schedule {
   int scheduled(Part part) {
     scheduled.add(part);
     return scheduled.size() - 1;
+  }
+
+  /** Records that a task was cancelled. Returns true, and forgets all tasks, if it was the last. */
+  boolean cancelOne() {
+    if (++cancelled < scheduled.size()) {
+      return false;
+    }
+    cancelled = 0;
+    scheduled.clear();
+    return true;
   }
 
   boolean isScheduled() {

@@ -1,7 +1,6 @@
 package io.memberlist.spring.internal.jobs;
 
 import io.memberlist.spring.cluster.RunOnCoordinator;
-import io.memberlist.spring.internal.jobs.JobCall.Granted;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
 import java.time.Instant;
@@ -12,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
@@ -30,11 +29,22 @@ public final class ScheduledJobs {
   private record Job(
       String beanName, Object target, Object proxy, Method method, Schedule schedule) {}
 
+  /**
+   * One of a job's scheduled tasks.
+   *
+   * @param index its place among the tasks of its job
+   * @param cancelled must run when the task is cancelled
+   */
+  record Task(int index, Runnable cancelled) {}
+
   private final Map<String, Job> jobs = new ConcurrentHashMap<>();
   private final Set<String> switchedOff = ConcurrentHashMap.newKeySet();
 
   /** The jobs that Spring has not scheduled yet, in the order in which it will. */
   private final List<Job> unscheduled = new ArrayList<>();
+
+  /** The jobs whose tasks the application has cancelled. It may schedule them again. */
+  private final List<Job> cancelled = new ArrayList<>();
 
   /** Maps each guarded bean that has any scheduled method to its proxy. */
   private final Map<Object, Object> proxies = new IdentityHashMap<>();
@@ -68,11 +78,10 @@ public final class ScheduledJobs {
         refuseNamesake(name, job);
         var replaced = jobs.put(name, job);
         unscheduled.removeIf(each -> each == replaced);
+        cancelled.removeIf(each -> each == replaced);
         unscheduled.add(job);
         switchedOff.remove(name);
-        if (runner != null) {
-          runner.add(name, job.schedule, method, task(job));
-        }
+        announce(job);
       } else {
         switchedOff.add(name);
       }
@@ -109,6 +118,7 @@ public final class ScheduledJobs {
     var target = targetOf(bean);
     proxies.remove(target);
     unscheduled.removeIf(job -> job.target == target);
+    cancelled.removeIf(job -> job.target == target);
     jobs.forEach(
         (name, job) -> {
           if (job.target == target && jobs.remove(name, job) && runner != null) {
@@ -122,8 +132,19 @@ public final class ScheduledJobs {
     if (this.runner == null) {
       this.runner = runner;
       runner.manualRuns().switchedOff(switchedOff);
-      jobs.forEach((name, job) -> runner.add(name, job.schedule, job.method, task(job)));
+      jobs.values().stream().filter(job -> !contains(cancelled, job)).forEach(this::announce);
     }
+  }
+
+  private void announce(Job job) {
+    if (runner != null) {
+      runner.add(name(job.beanName, job.method), job.schedule, job.method, task(job));
+    }
+  }
+
+  /** Compares by identity, because a job's {@code equals} would call that of its bean. */
+  private static boolean contains(List<Job> list, Job job) {
+    return list.stream().anyMatch(each -> each == job);
   }
 
   /** Records that Spring is about to schedule the existing jobs. */
@@ -139,15 +160,34 @@ public final class ScheduledJobs {
     registrar = tasks;
   }
 
-  /**
-   * Records the times with which a task was actually scheduled, and returns its index among the
-   * tasks of its job.
-   */
-  synchronized int scheduled(Runnable task, Schedule.Part times) {
-    var job = unscheduled.stream().filter(each -> isTaskOf(task, each.method, each.proxy));
-    int index = job.findFirst().map(each -> each.schedule.scheduled(times)).orElse(0);
+  /** Records the times with which a task was actually scheduled. */
+  synchronized Task scheduled(Runnable task, Schedule.Part times) {
+    var job =
+        Stream.concat(unscheduled.stream(), cancelled.stream())
+            .filter(each -> isTaskOf(task, each.method, each.proxy))
+            .findFirst()
+            .orElse(null);
+    if (job == null) {
+      return new Task(0, () -> {});
+    }
+    int index = job.schedule.scheduled(times);
+    if (cancelled.removeIf(each -> each == job)) {
+      unscheduled.add(job);
+      announce(job);
+    }
     unscheduled.removeIf(each -> each.schedule.isScheduled());
-    return index;
+    return new Task(index, () -> cancel(job));
+  }
+
+  /** Unregisters a job with its last task, so that an instance that still has it takes over. */
+  private synchronized void cancel(Job job) {
+    var name = name(job.beanName, job.method);
+    if (jobs.get(name) == job && job.schedule.cancelOne()) {
+      cancelled.add(job);
+      if (runner != null) {
+        runner.remove(name);
+      }
+    }
   }
 
   /** Returns the bean and method that a task calls, or empty if the task belongs to no job. */
@@ -183,10 +223,9 @@ public final class ScheduledJobs {
     var job = jobs.get(name);
     var present = runner;
     if (job != null && present != null) {
-      Consumer<JobRun> late = run -> new Granted(job.method, run).run(task(job));
       scheduler
           .schedulerOf(job.method.getName(), instant)
-          .ifPresent(executor -> present.supply(name, instant, executor, late));
+          .ifPresent(executor -> present.supply(name, instant, executor));
     }
   }
 
