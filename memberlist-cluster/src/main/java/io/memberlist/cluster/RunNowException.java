@@ -13,7 +13,7 @@ public final class RunNowException extends RuntimeException {
      * with the cron {@code -}.
      */
     UNKNOWN_JOB,
-    /** No instance has the job at the moment, as in the first seconds after startup or a crash. */
+    /** No instance has the job at the moment, as in the first seconds after a crash. */
     NO_INSTANCE,
     /** A run of the job is in progress. */
     ALREADY_RUNNING,

@@ -3,9 +3,11 @@ package io.memberlist.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.cluster.Coordinator.Turn;
+import io.memberlist.cluster.internal.runnow.RunRequests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,21 +72,23 @@ class JoinWaitTest {
 
   @ParameterizedTest
   @MethodSource(SEEDS)
-  void aPeriodicJobWaitsAndThenRunsOnOneInstanceButOtherCallsDoNotWait(long seed) {
+  void aPeriodicJobWaitsAndThenRunsOnOneInstanceAndSoDoOtherCalls(long seed) {
     var stage = apart(seed, 3, Duration.ofMinutes(1));
     stage.jobs.coordinators.values().forEach(each -> each.addJob("daily", "fixedDelay P1D"));
     stage.run(10_000);
 
     for (var each : stage.jobs.coordinators.values()) {
       assertThat(each.periodic("daily", Duration.ofDays(1), run(each, "daily"))).isEmpty();
-      each.call("other", turn -> {}).orElseThrow().close();
+      assertThat(each.call("other", run(each, "other"))).isEmpty();
+      assertThat(each.isCoordinator()).isFalse();
     }
     stage.run(10_000);
     assertThat(ran).isEmpty();
+    assertThat(stage.jobs.events).isEmpty();
 
     stage.cluster.network().heal();
     stage.run(20_000);
-    assertThat(ran).containsExactly("daily");
+    assertThat(ran).containsExactlyInAnyOrder("daily", "other");
   }
 
   @ParameterizedTest
@@ -108,5 +112,33 @@ class JoinWaitTest {
     stage.until(() -> !stage.jobs.runs.isEmpty());
 
     assertThat(stage.jobs.now() / CronJobs.SECOND).isEqualTo(5);
+  }
+
+  @ParameterizedTest
+  @MethodSource(SEEDS)
+  void aRunOnDemandWaitsForTheJoin(long seed) {
+    var stage = apart(seed, 2, Duration.ofMinutes(1));
+    var requests = new ArrayList<RunRequests>();
+    stage.jobs.coordinators.forEach(
+        (instance, coordinator) -> {
+          coordinator.addJob("reindex", "never");
+          requests.add(
+              RunRequests.open(
+                  instance.memberlist(),
+                  coordinator.election(),
+                  (job, turn) -> {
+                    turn.close();
+                    return CompletableFuture.completedFuture(
+                        coordinator.election().ran(job, Duration.ZERO, null));
+                  }));
+        });
+
+    var run = requests.get(1).runNow("reindex");
+    stage.run(20_000);
+    assertThat(run).isNotDone();
+
+    stage.cluster.network().heal();
+    stage.until(run::isDone);
+    assertThat(run.join().instance()).isEqualTo(stage.jobs.acting().get(0).name());
   }
 }

@@ -9,6 +9,7 @@ import io.memberlist.Problem;
 import io.memberlist.cluster.Job;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.autoconfigure.SeedProvider;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistOwnershipAutoConfiguration;
 import io.memberlist.spring.internal.status.FeatureStatus;
@@ -23,11 +24,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -413,6 +418,53 @@ class JobPlacementTest {
                         assertThat(first.mine()).doesNotContainAnyElementsOf(second.mine());
                       });
             });
+  }
+
+  /** Names the instance itself while it is up, and otherwise fails or names nobody. */
+  static class Registry implements SeedProvider {
+    @Autowired ObjectProvider<Memberlist> node;
+    final AtomicInteger calls = new AtomicInteger();
+    private final boolean fails;
+    volatile boolean up;
+
+    Registry(boolean up, boolean fails) {
+      this.up = up;
+      this.fails = fails;
+    }
+
+    @Override
+    public List<String> seeds() {
+      calls.incrementAndGet();
+      if (!up && fails) {
+        throw new IllegalStateException("the registry does not answer");
+      }
+      return up ? List.of(node.getObject().localNode().addressText()) : List.of();
+    }
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, false", "true, true"})
+  void aProviderThatGivesNoSeedsKeepsTheInstanceFromAnyDuty(boolean fails, boolean besideAnother) {
+    var registry = new Registry(false, fails);
+    var runner =
+        withMail("a", "memberlist.coordinator.settle-time=500ms", "memberlist.trusted-network=true")
+            .withBean("registry", Registry.class, () -> registry);
+    if (besideAnother) {
+      runner = runner.withBean("other", Registry.class, () -> new Registry(true, false));
+    }
+    runner.run(
+        context -> {
+          var election = coordinator(context).election().orElseThrow().election();
+          int before = registry.calls.get();
+          await().atMost(LONG).until(() -> registry.calls.get() > before + 1);
+          assertThat(election.awaitsJoin()).isTrue();
+          assertThat(coordinator(context).isCoordinator()).isFalse();
+          assertThat(ran).isEmpty();
+
+          registry.up = true;
+          awaitRunOn("a");
+        });
   }
 
   @Test

@@ -136,10 +136,15 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
   }
 
   private void search(Call call, long since) {
+    if (call.result.isDone()) {
+      return;
+    }
     var view = election.job(call.job);
     var instance = view.addedBy() == AddedBy.RUNNING_INSTANCE ? view.job().instance() : null;
     if (instance != null) {
       send(call, instance);
+    } else if (election.isStarting()) {
+      channel.schedule(SEARCH_STEP, () -> search(call, channel.nanoTime()));
     } else if (channel.nanoTime() - since < SEARCH.toNanos()) {
       channel.schedule(SEARCH_STEP, () -> search(call, since));
     } else {

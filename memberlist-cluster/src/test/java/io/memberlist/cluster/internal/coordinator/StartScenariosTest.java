@@ -105,7 +105,7 @@ class StartScenariosTest extends Scene {
   }
 
   @Test
-  void afterDutiesWereTakenAloneTheWaitLastsTwoSecondsBeyondTheJoin() {
+  void afterALongSearchTheWaitLastsTwoSecondsBeyondTheJoin() {
     var app = searcher("a", JOB);
     pass(8000);
     assertThat(sinceWaits(app)).isLessThanOrEqualTo(0);
@@ -125,11 +125,11 @@ class StartScenariosTest extends Scene {
     var other = silent("b");
     searching = false;
     pass(2600);
-    assertThat(waits(app)).isTrue();
+    assertThat(app.coordinator.isCoordinator()).isFalse();
 
     other.tell();
-
-    assertThat(waits(app)).isFalse();
+    pass(600);
+    assertThat(app.coordinator.isCoordinator()).isTrue();
   }
 
   @Test
@@ -178,12 +178,14 @@ class StartScenariosTest extends Scene {
   }
 
   @Test
-  void anInstanceWithoutScheduledRunsSaysNothingOfIt() {
+  void anInstanceWithoutJobsWaitsForTheRoleAndSaysSoOnce() {
     var app = searcher("a");
-    pass(25_000);
 
-    assertThat(waits(app)).isFalse();
-    assertThat(lines(Level.INFO, HOLDS)).isEmpty();
+    pass(19_000);
+    assertThat(app.coordinator.current()).isEmpty();
+    assertThat(lines(Level.INFO, HOLDS)).hasSize(1);
     assertThat(logged(Level.WARN)).isEmpty();
+
+    assertThat(app.untilCoordinator()).isLessThan(1300);
   }
 }

@@ -28,23 +28,19 @@ public record JoinProblem(JoinFailure failure, int minSeeds) {
   }
 
   /**
-   * Returns whether there are no seeds, or they all lead to this node. Failures on loopback
-   * addresses with this node's port are ignored, because localhost may also resolve to an address
-   * on which the node does not listen.
+   * Returns whether the seeds all lead to this node. Failures on loopback addresses with this
+   * node's port are ignored, because localhost may also resolve to an address on which the node
+   * does not listen.
    */
   boolean namesNobodyElse(int ownPort) {
     var result = failure.result();
-    return failure.seeds().isEmpty()
-        || (result.reached() > 0
-            && result.others() == 0
-            && result.nameTaken().isEmpty()
-            && result.failures().stream()
-                .map(SeedFailure::address)
-                .allMatch(
-                    to ->
-                        to != null
-                            && to.getAddress().isLoopbackAddress()
-                            && to.getPort() == ownPort));
+    return result.reached() > 0
+        && result.others() == 0
+        && result.nameTaken().isEmpty()
+        && result.failures().stream()
+            .map(SeedFailure::address)
+            .allMatch(
+                to -> to != null && to.getAddress().isLoopbackAddress() && to.getPort() == ownPort);
   }
 
   /** Returns why the attempt failed, for each seed. */

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -61,6 +62,7 @@ public final class JoinTask implements JoinListener {
   private final EventQueue events;
   private final JoinBoard board;
   private final InstantSource clock;
+  private final BooleanSupplier seedsWereComplete;
   private final LoopbackSeeds loopbackSeeds;
   private final int minSeeds;
   private final long maxRetries;
@@ -85,6 +87,7 @@ public final class JoinTask implements JoinListener {
     this(
         memberlist,
         seeds::forJoin,
+        seeds::wereComplete,
         properties,
         backoff,
         events,
@@ -97,6 +100,7 @@ public final class JoinTask implements JoinListener {
   JoinTask(
       Memberlist memberlist,
       Supplier<List<String>> seeds,
+      BooleanSupplier seedsWereComplete,
       MemberlistProperties.Join properties,
       Backoff backoff,
       EventQueue events,
@@ -105,6 +109,7 @@ public final class JoinTask implements JoinListener {
       InstantSource clock,
       LoopbackSeeds loopbackSeeds) {
     this.clock = clock;
+    this.seedsWereComplete = seedsWereComplete;
     this.loopbackSeeds = loopbackSeeds;
     startedAt = clock.instant();
     this.memberlist = memberlist;
@@ -262,7 +267,8 @@ public final class JoinTask implements JoinListener {
     lastProblem = problem;
     var reasons = problem.reasons();
     var now = clock.instant();
-    if (problem.namesNobodyElse(memberlist.config().bindPort())) {
+    if (seedsWereComplete.getAsBoolean()
+        && problem.namesNobodyElse(memberlist.config().bindPort())) {
       searching = false;
     }
     board.update(status -> status.failed(now, reasons, pause == null ? null : now.plus(pause)));

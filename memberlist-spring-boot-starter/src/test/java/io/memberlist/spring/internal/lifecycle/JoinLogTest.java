@@ -52,6 +52,7 @@ class JoinLogTest {
     return new JoinTask(
         node,
         List::of,
+        () -> true,
         new MemberlistProperties.Join(),
         Backoff.DEFAULT,
         new EventQueue(new MemberlistProperties()),
