@@ -6,14 +6,18 @@ import io.memberlist.channel.Channel;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Unfinished;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
- * The jobs that were still running when a stopping instance had to give them up. Nobody can report
- * their end, so no instance starts them for a fixed time. Thread-safe.
+ * Tells whether a run of a job is open that the job's scheduler knows nothing of, so that no other
+ * run may start. That is an on-demand run on this instance, or an unfinished run: one that was
+ * still going when a stopping instance had to give its job up. Nobody can report the end of an
+ * unfinished run, so it counts as open for a fixed time. Thread-safe.
  */
-final class UnfinishedRuns {
+final class OpenRuns {
 
   /**
    * How long an unfinished job is held back. This matches how long Spring waits by default for a
@@ -30,7 +34,9 @@ final class UnfinishedRuns {
    */
   private final Map<String, Long> ends = new HashMap<>();
 
-  UnfinishedRuns(Channel channel, Candidates candidates) {
+  private final Set<String> onDemand = new HashSet<>();
+
+  OpenRuns(Channel channel, Candidates candidates) {
     this.channel = channel;
     this.candidates = candidates;
   }
@@ -57,9 +63,9 @@ final class UnfinishedRuns {
    */
   synchronized void heard(Unfinished run) {
     if (ends.size() >= RunHistory.MOST_JOBS) {
-      ends.keySet().removeIf(job -> !holdsBack(job));
+      ends.keySet().removeIf(job -> !isUnfinished(job));
     }
-    if (!holdsBack(run.job()) && ends.size() < RunHistory.MOST_JOBS) {
+    if (!isUnfinished(run.job()) && ends.size() < RunHistory.MOST_JOBS) {
       long wait = Math.max(0, Math.min(run.waitNanos(), WAIT.toNanos()));
       ends.put(run.job(), channel.nanoTime() + wait);
       Election.LOG.info(
@@ -73,14 +79,26 @@ final class UnfinishedRuns {
    * Returns the jobs that must not start yet because a stopping instance left them running, each
    * with its remaining wait. The caller forwards them to a peer that may not know of them.
    */
-  synchronized List<Unfinished> all() {
+  synchronized List<Unfinished> unfinished() {
     return ends.keySet().stream()
         .map(job -> new Unfinished(job, -nanosSinceWait(job)))
         .filter(run -> run.waitNanos() > 0)
         .toList();
   }
 
-  boolean holdsBack(String job) {
+  synchronized void beganOnDemand(String job) {
+    onDemand.add(job);
+  }
+
+  synchronized void endedOnDemand(String job) {
+    onDemand.remove(job);
+  }
+
+  synchronized boolean isOpen(String job) {
+    return onDemand.contains(job) || isUnfinished(job);
+  }
+
+  boolean isUnfinished(String job) {
     return nanosSinceWait(job) < 0;
   }
 
