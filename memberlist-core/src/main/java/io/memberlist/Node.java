@@ -31,6 +31,9 @@ public final class Node {
   private final Versions versions;
   private final @Nullable Duration lastRtt;
 
+  /** Decoded on first use. It is transient so that serializers which read fields leave it out. */
+  private transient volatile @Nullable Map<String, String> tags;
+
   /**
    * Creates a snapshot; arrays are copied.
    *
@@ -110,7 +113,12 @@ public final class Node {
    * not a tag map.
    */
   public Map<String, String> tags() {
-    return Tags.isTagMap(meta) ? Tags.decode(meta) : Map.of();
+    var decoded = tags;
+    if (decoded == null) {
+      decoded = Tags.isTagMap(meta) ? Tags.decode(meta) : Map.of();
+      tags = decoded;
+    }
+    return decoded;
   }
 
   /** Returns the node's state as seen by the local node when the snapshot was taken. */

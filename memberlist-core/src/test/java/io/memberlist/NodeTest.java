@@ -48,6 +48,16 @@ class NodeTest {
   }
 
   @Test
+  void tagsAreDecodedOnceAndCannotBeChanged() {
+    var node = node("a", IPV4, Tags.encode(Map.of("zone", "a")), null);
+
+    var tags = node.tags();
+
+    assertThat(node.tags()).isSameAs(tags).isEqualTo(Map.of("zone", "a"));
+    assertThatThrownBy(tags::clear).isInstanceOf(UnsupportedOperationException.class);
+  }
+
+  @Test
   void nobodyCanChangeASnapshot() {
     byte[] ip = IPV4.clone();
     byte[] meta = META.clone();
