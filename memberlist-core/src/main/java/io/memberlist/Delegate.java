@@ -47,7 +47,8 @@ public interface Delegate {
   /**
    * Returns the queue that supplies all messages for {@link #getBroadcasts}. This lets the node
    * stay idle while the queue is empty instead of polling every gossip interval. The node calls
-   * this once, at startup, and registers as the queue's listener.
+   * this once, at startup, and registers as the queue's listener. From then on, the queue refuses a
+   * broadcast that fits into no packet.
    *
    * @return null, the default, if messages may come from elsewhere
    */

@@ -14,8 +14,9 @@ public interface Broadcast {
 
   /**
    * Called exactly once, when the broadcast has been sent often enough, replaced or dropped. It may
-   * call the queue, for example to add a broadcast on another subject. It must not block, because
-   * it runs under the queue's lock.
+   * call the queue, for example to add a broadcast on another subject. If this broadcast was
+   * replaced, its replacement is in the queue by then. It must not block, because it runs under the
+   * queue's lock.
    */
   void finished();
 }

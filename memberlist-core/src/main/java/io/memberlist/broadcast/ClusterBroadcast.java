@@ -77,9 +77,10 @@ public final class ClusterBroadcast {
   }
 
   /**
-   * Sends a message to all other members. Messages of up to {@code maxGossipBytes} are gossiped;
-   * larger ones are sent over streams before this returns, unless {@link Cluster#sendReliable} is
-   * asynchronous. If the message comes back, {@link #received} treats it as a duplicate.
+   * Sends a message to all other members. Messages of up to {@code maxGossipBytes} are gossiped if
+   * they fit into a packet; larger ones are sent over streams before this returns, unless {@link
+   * Cluster#sendReliable} is asynchronous. If the message comes back, {@link #received} treats it
+   * as a duplicate.
    *
    * @throws IllegalArgumentException if the message is empty or longer than {@code maxBytes}
    */
@@ -93,7 +94,7 @@ public final class ClusterBroadcast {
               + " bytes are allowed");
     }
     known.add(message, nanoTime.getAsLong());
-    if (message.length <= options.maxGossipBytes()) {
+    if (canGossip(message)) {
       gossip(message);
     } else {
       cluster.sendReliable(message.clone());
@@ -109,10 +110,14 @@ public final class ClusterBroadcast {
     if (!known.add(message, nanoTime.getAsLong())) {
       return false;
     }
-    if (message.length > 0 && message.length <= options.maxGossipBytes()) {
+    if (message.length > 0 && canGossip(message)) {
       gossip(message);
     }
     return true;
+  }
+
+  private boolean canGossip(byte[] message) {
+    return message.length <= options.maxGossipBytes() && queue.fits(message.length);
   }
 
   private void gossip(byte[] message) {

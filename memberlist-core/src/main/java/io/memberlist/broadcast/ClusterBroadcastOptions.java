@@ -7,9 +7,9 @@ import java.time.Duration;
  *
  * @param retransmitMult how many times each member forwards a message, per digit of the cluster
  *     size; at least 1
- * @param maxGossipBytes the largest message sent by gossip. It must fit into a packet along with
- *     the label and encryption overhead. While many membership updates are queued, only a quarter
- *     of each packet is available for messages
+ * @param maxGossipBytes the largest message sent by gossip. One that fits into no packet goes over
+ *     streams all the same. While many membership updates are queued, only a quarter of each packet
+ *     is available for messages
  * @param maxBytes the largest message allowed, at least {@code maxGossipBytes}
  * @param window how long a message is remembered after it was last seen; more than 0, and longer
  *     than a message circulates

@@ -75,6 +75,18 @@ class ClusterBroadcastTest {
   }
 
   @Test
+  void aMessageThatFitsIntoNoPacketTravelsOverStreams() {
+    var broadcast = broadcast();
+    broadcast.queue().limitLength(5);
+
+    broadcast.publish(bytes("longer"));
+
+    assertThat(cluster.reliable).containsExactly(bytes("longer"));
+    assertThat(broadcast.received(bytes("another"))).isTrue();
+    assertThat(broadcast.queue().numQueued()).isZero();
+  }
+
+  @Test
   void messagesThatCannotTravelAreRefused() {
     var broadcast =
         broadcast(ClusterBroadcastOptions.DEFAULT.withMaxGossipBytes(2).withMaxBytes(10));

@@ -40,8 +40,11 @@ final class GuardedHooks implements Hooks {
 
   private static final long BLOCKING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** A compound message begins with its type and the number of its parts. */
-  private static final int COMPOUND_HEADER_BYTES = 2;
+  /**
+   * What a packet with one broadcast takes besides its message and the layers: the type and count
+   * of a compound message, and the length and type of its part.
+   */
+  private static final int BROADCAST_OVERHEAD = 5;
 
   private final LocalNode localNode;
   private final NodeRuntime runtime;
@@ -54,7 +57,6 @@ final class GuardedHooks implements Hooks {
   private final long startedAt;
   private final Set<String> excusedHooks = ConcurrentHashMap.newKeySet();
   private final AtomicLong reportedDrops = new AtomicLong();
-  private boolean warnedOfSize;
 
   GuardedHooks(LocalNode localNode) {
     this.localNode = localNode;
@@ -144,22 +146,29 @@ final class GuardedHooks implements Hooks {
     if (broadcasts != null && !broadcasts.isEmpty()) {
       return broadcasts;
     }
-    if (queue != null && !warnedOfSize) {
-      warnIfTooLarge(queue, overhead);
-    }
+    limitBroadcasts(); // encryption may have begun since the start, which leaves less room
     return List.of();
   }
 
-  /** Once the other broadcasts have been sent, the average size shows those that never will be. */
-  private void warnIfTooLarge(TransmitLimitedQueue stuck, int overhead) {
-    int most =
-        localNode.config().udpBufferSize() - layerOverhead(true) - COMPOUND_HEADER_BYTES - overhead;
-    long bytes = stuck.queuedBytes();
-    int count = stuck.numQueued();
-    if (count > 0 && bytes > (long) count * most) {
-      warnedOfSize = true;
+  /** Makes the delegate's queue refuse what fits into no packet, and drop what it has of that. */
+  private void limitBroadcasts() {
+    var target = queue;
+    if (target == null) {
+      return;
+    }
+    int most = localNode.config().udpBufferSize() - layerOverhead(true) - BROADCAST_OVERHEAD;
+    int dropped =
+        callDelegate(
+            "Broadcast.finished",
+            () -> target.limitLength(most),
+            e -> {
+              logs.gossip().log(Level.ERROR, "Broadcast.finished failed: " + e);
+              return 0;
+            });
+    if (dropped > 0) {
+      localNode.measurements.count(Metric.BROADCASTS_DROPPED, dropped);
       var text =
-          "A broadcast of more than %s bytes fits into no packet (udpBufferSize), so it stays queued and is never sent; use a channel or sendReliable"
+          "Dropped broadcasts of more than %s bytes, which fit into no packet (udpBufferSize); use a channel or sendReliable"
               .formatted(most);
       logs.gossip().log(Level.WARN, text);
     }
@@ -176,10 +185,14 @@ final class GuardedHooks implements Hooks {
   }
 
   /**
-   * Sets the listener for broadcasts that the application queues, or removes it if null. This has
-   * no effect unless the delegate exposes its queue.
+   * Sets the listener for broadcasts that the application queues, or removes it if null. With a
+   * listener, the queue also learns how long a broadcast may be. This has no effect unless the
+   * delegate exposes its queue.
    */
   void onBroadcastQueued(@Nullable Runnable listener) {
+    if (listener != null) {
+      limitBroadcasts();
+    }
     if (queue != null) {
       queue.onQueued(
           listener == null

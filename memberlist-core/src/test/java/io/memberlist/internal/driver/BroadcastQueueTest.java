@@ -2,6 +2,7 @@ package io.memberlist.internal.driver;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.memberlist.Delegate;
 import io.memberlist.broadcast.Broadcast;
@@ -76,5 +77,27 @@ class BroadcastQueueTest {
 
     assertThat(received).succeedsWithin(Duration.ofSeconds(20)).isEqualTo("wake up");
     Nodes.eventually(() -> queue.numQueued() == 0);
+  }
+
+  @Test
+  void theLongestBroadcastArrivesAndALongerOneIsRefused() {
+    var received = new CompletableFuture<Integer>();
+    var receiving =
+        new Delegate() {
+          @Override
+          public void notifyMsg(byte[] message) {
+            received.complete(message.length);
+          }
+        };
+    var a = nodes.start("a", c -> c.delegate(queueing).label("blue"));
+    var b = nodes.start("b", c -> c.delegate(receiving).label("blue"));
+    b.join(List.of(Nodes.seed(a)));
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> queue.queueBroadcast(new Message(new byte[1385])))
+        .withMessageContainingAll("1385 bytes", "1384", "channel", "udpBufferSize");
+    queue.queueBroadcast(new Message(new byte[1384]));
+
+    assertThat(received).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(1384);
   }
 }

@@ -1,7 +1,6 @@
 package io.memberlist.internal.node;
 
 import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -70,18 +69,15 @@ class HookWarningsTest {
   }
 
   @Test
-  void aBroadcastThatFitsIntoNoPacketIsWarnedOfOnce() {
+  void aBroadcastFromBeforeTheStartThatFitsIntoNoPacketIsDroppedWithAWarning() {
     queue.queueBroadcast(new Message(new byte[1390]));
+    queue.queueBroadcast(new Message(new byte[1391]));
+
+    hooks.onBroadcastQueued(() -> {});
+
     assertThat(hooks.userBroadcasts(3, 300)).as("a packet that is nearly full").isEmpty();
     assertThat(hooks.userBroadcasts(3, 1393)).hasSize(1);
-    assertThat(warnings()).isEmpty();
-
-    queue.queueBroadcast(new Message(new byte[1391]));
-    for (int i = 0; i < 3; i++) {
-      assertThat(hooks.userBroadcasts(3, 1393)).isEmpty();
-      pass(ofMinutes(2));
-    }
-
+    assertThat(queue.numQueued()).isZero();
     assertThat(warnings()).singleElement().asString().contains("1390 bytes", "udpBufferSize");
   }
 
