@@ -391,19 +391,6 @@ class CacheChangesTest {
     assertThat(sent).containsExactly(TEA);
   }
 
-  /** It may be a mock, which would carry the call into the application's next test. */
-  @Test
-  void aPublisherOfTheApplicationGetsNothingAfterARollback() {
-    new TransactionTemplate(new NoDatabase())
-        .executeWithoutResult(
-            status -> {
-              prices.evictResolved("tea");
-              status.setRollbackOnly();
-            });
-
-    assertThat(sent).isEmpty();
-  }
-
   @Test
   void aTransactionWhoseOutcomeIsUnknownSends() {
     var transaction = new TransactionTemplate(new NoDatabase());

@@ -12,6 +12,8 @@ import io.memberlist.cluster.internal.eviction.KeyText;
 import io.memberlist.spring.internal.cache.LiveCaches;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
@@ -32,14 +34,18 @@ final class Evictions {
     doAnswer(call -> sent.add(call.getArgument(0))).when(outbox).send(any());
     var evictions =
         new CacheEvictions(
-            caches,
-            Set.of(),
-            Set.of(),
-            () -> List.of(event -> ""),
-            () -> context.getBeanProvider(CacheManager.class));
+            caches, Set.of(), Set.of(), () -> List.of(event -> ""), () -> managersOf(context));
     ReflectionTestUtils.setField(evictions, "outbox", outbox);
     context.registerBean(CacheEvictions.class, () -> evictions);
     context.registerBean(Memberlist.class, () -> Memberlist.of(Config.local().build()));
+  }
+
+  /** Returns the managers that injection finds, which omits the targets of scoped proxies. */
+  private static List<CacheManager> managersOf(ApplicationContext context) {
+    return Stream.of(context.getBeanNamesForType(CacheManager.class))
+        .filter(name -> !ScopedProxyUtils.isScopedTarget(name))
+        .map(name -> context.getBean(name, CacheManager.class))
+        .toList();
   }
 
   /** Applies an eviction as if another member had sent it. */

@@ -7,6 +7,7 @@ import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.net.Seed;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import io.memberlist.spring.autoconfigure.Seeds;
+import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.config.ApplicationBeans;
 import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.config.TestMode;
@@ -44,6 +45,7 @@ public final class Exposure
     implements SmartInitializingSingleton,
         FeatureStatus,
         Lifecycle,
+        NodeUser,
         AutoCloseable,
         AopInfrastructureBean {
 

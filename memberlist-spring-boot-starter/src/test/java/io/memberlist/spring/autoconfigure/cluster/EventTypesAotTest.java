@@ -1,6 +1,5 @@
 package io.memberlist.spring.autoconfigure.cluster;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
