@@ -7,9 +7,13 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import io.memberlist.Config;
 import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.NodeState;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.net.MachineAddress;
 import io.memberlist.spring.autoconfigure.jdbc.MemberlistJdbcAutoConfiguration;
+import io.memberlist.spring.event.EventOrigin;
+import io.memberlist.spring.event.NodeJoinedEvent;
 import io.memberlist.spring.internal.lifecycle.UnprotectedNodeException;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.test.AllFeatures;
@@ -22,10 +26,12 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +39,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 
 /** Without a key, a node stays on its machine or does not start. */
@@ -216,6 +224,50 @@ class ExposureTest {
     var withAddress = application("").withBean(MemberlistConfigCustomizer.class, () -> address);
     assertRefused(withAddress, "10.0.0.5");
     assertBinds(withAddress.withPropertyValues("memberlist.standalone=true"), "127.0.0.1");
+  }
+
+  @Test
+  void aCustomizersRejoinSeedsMayLeadAnywhere() {
+    MemberlistConfigCustomizer seeds = config -> config.rejoinSeeds(() -> List.of("orders"));
+    var application = application("").withBean(MemberlistConfigCustomizer.class, () -> seeds);
+
+    assertRefused(application, "rejoinSeeds");
+    assertBinds(application.withPropertyValues("memberlist." + KEY), "0.0.0.0");
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aLoopbackSeedThatLeadsToOtherMachinesIsOneError(CapturedOutput output) {
+    application(TRUSTED).run(context -> joins(context, "trusted", "203.0.113.7"));
+    application("join.seeds=localhost")
+        .run(
+            context -> {
+              joins(context, "agent", "127.0.0.1");
+              joins(context, "first", "203.0.113.8");
+              joins(context, "second", "203.0.113.9");
+            });
+
+    assertThat(output.getAll().lines().filter(line -> line.contains("on another machine")))
+        .singleElement()
+        .asString()
+        .contains("ERROR", "first is at 203.0.113.8:7946", "memberlist." + TRUSTED);
+  }
+
+  private static void joins(ApplicationContext context, String name, String address) {
+    var ip = IpAddress.parse(address);
+    var member =
+        new Node(
+            name,
+            ip,
+            7946,
+            new byte[0],
+            NodeState.ALIVE,
+            1,
+            Instant.EPOCH,
+            Node.Versions.NONE,
+            null);
+    var origin = new EventOrigin(node(context), 1, Instant.EPOCH);
+    context.publishEvent(new NodeJoinedEvent(origin, member, null));
   }
 
   @Test

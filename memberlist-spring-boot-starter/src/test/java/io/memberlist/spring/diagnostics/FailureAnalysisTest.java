@@ -54,7 +54,8 @@ class FailureAnalysisTest extends StartFailures {
             "'openssl rand -base64 32'",
             "'memberlist.secret-key'",
             "'memberlist.trusted-network=true'",
-            "already running without a key needs the second");
+            "already running without a key needs the second",
+            "as in a test or on a laptop, set 'memberlist.standalone=true'");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.InvalidMemberlistKeyException;
+import io.memberlist.spring.autoconfigure.MemberlistConfigCustomizer;
 import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.SeedProvider;
 import io.memberlist.spring.autoconfigure.Seeds;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /** The test starter also acts on an application that a test starts by hand. No node is started. */
@@ -113,6 +115,27 @@ class StartedByHandTest {
             .containsExactly("details.invalid", "provided.invalid");
       }
     }
+  }
+
+  static class RejoinSeeds {
+    @Bean
+    MemberlistConfigCustomizer rejoinSeeds() {
+      return config -> config.rejoinSeeds(() -> List.of("customized.invalid"));
+    }
+  }
+
+  @Test
+  void aCustomizersRejoinSeedsCountOnlyIfTheTestAsksForTheNetwork() throws IOException {
+    try (var isolated = application().sources(RejoinSeeds.class).run();
+        var asked =
+            application().sources(RejoinSeeds.class).run("--memberlist.test.network=true")) {
+      assertThat(rejoinSeeds(isolated)).isEmpty();
+      assertThat(rejoinSeeds(asked)).containsExactly("customized.invalid");
+    }
+  }
+
+  private static List<String> rejoinSeeds(ApplicationContext context) {
+    return List.copyOf(context.getBean(Memberlist.class).config().rejoinSeeds().get());
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.lifecycle;
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.Problem;
+import io.memberlist.internal.net.CurrentSeeds;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.net.Seed;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
@@ -36,6 +37,7 @@ import org.springframework.context.Lifecycle;
  *       confined node may be on other machines.
  *   <li>A {@link Tripwire} reports other machines that try to reach a confined node. The first host
  *       of a cluster has no seeds, so nothing else shows that it was meant to be reached.
+ *   <li>A {@link RemoteMemberAlarm} reports that a loopback seed has led to other machines.
  * </ol>
  *
  * <p>No bean condition takes part, so the rules also hold for settings that an application gets
@@ -78,6 +80,7 @@ public final class Exposure
     }
     var address = loopbackFor(config);
     seeds.confineTo(address);
+    context.addApplicationListener(new RemoteMemberAlarm());
     return config.toBuilder()
         .bindAddr(address)
         .transportFactory(new Confined(config.transportFactory()))
@@ -114,7 +117,7 @@ public final class Exposure
     Optional<String> reach;
     if (isLoopback(config.bindAddr())) {
       boolean confined = config.transportFactory() instanceof Confined;
-      reach = confined ? seeds.whyBeyondThisMachine() : Optional.empty();
+      reach = confined ? seedsBeyondThisMachine(config) : Optional.empty();
     } else if (isUnprotected(config)) {
       reach =
           settingForOtherMachines(config)
@@ -125,6 +128,13 @@ public final class Exposure
     if (reach.isPresent()) {
       throw refusal(config, reach.get());
     }
+  }
+
+  private Optional<String> seedsBeyondThisMachine(Config config) {
+    var rejoinSeeds = config.rejoinSeeds();
+    return rejoinSeeds == null || rejoinSeeds instanceof CurrentSeeds
+        ? seeds.whyBeyondThisMachine()
+        : Optional.of("the application's code sets its rejoinSeeds");
   }
 
   private UnprotectedNodeException refusal(Config config, String reach) {
@@ -164,7 +174,7 @@ public final class Exposure
         : Optional.of("'memberlist.cidrs-allowed' is set");
   }
 
-  private static boolean isLoopback(String address) {
+  static boolean isLoopback(String address) {
     var ip = IpAddress.parse(address);
     return ip != null && IpAddress.inetAddress(ip).isLoopbackAddress();
   }

@@ -24,10 +24,13 @@ public final class UnprotectedNodeException extends RuntimeException {
    * @param ownBeans the application's own node and {@code Config} beans, or empty
    */
   static UnprotectedNodeException noKey(String reach, String ownBeans) {
-    var own =
+    var further =
         ownBeans.isEmpty()
-            ? ""
-            : "%n%nThe properties do not reach a Config that your code builds. Set the key in your %s, or use a MemberlistConfigCustomizer instead."
+            ? "If this run needs no other machine, as in a test or on a laptop, set"
+                + " 'memberlist.standalone=true' for it, or remove the setting or file named above."
+            : ("The properties do not reach a Config that your code builds. Set the key in your %s,"
+                    + " or use a MemberlistConfigCustomizer instead. If this run needs no other"
+                    + " machine, set bindAddr(\"127.0.0.1\") there.")
                 .formatted(ownBeans);
     return new UnprotectedNodeException(
         describe("has no key", reach),
@@ -36,8 +39,8 @@ public final class UnprotectedNodeException extends RuntimeException {
                 + " 'memberlist.secret-key'.%n"
                 + "    - Set %s.%n%n"
                 + "A cluster that is already running without a key needs the second, because"
-                + " instances with a key cannot join it.%s")
-            .formatted(TRUST, own));
+                + " instances with a key cannot join it.%n%n%s")
+            .formatted(TRUST, further));
   }
 
   /** Describes a node that has a key, but does not insist on it. */
