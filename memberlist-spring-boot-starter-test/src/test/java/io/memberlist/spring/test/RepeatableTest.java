@@ -33,6 +33,7 @@ class RepeatableTest {
         .withPropertyValues(
             "memberlist.name=app",
             "memberlist.test.peers=3",
+            "memberlist.trusted-network=true",
             "memberlist.test.seed=" + seed,
             "memberlist.join.fail-fast=true",
             "memberlist.leave.propagation-delay=0ms")
