@@ -7,6 +7,7 @@ import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
 import io.memberlist.spring.cluster.ClusterEventTypes;
 import io.memberlist.spring.cluster.ClusterEventsMissedEvent;
 import io.memberlist.spring.cluster.ReceivedClusterEvent;
+import io.memberlist.spring.internal.EveryInstance;
 import io.memberlist.spring.internal.Traces;
 import io.micrometer.observation.Observation;
 import java.time.Instant;
@@ -146,12 +147,14 @@ public final class EventListeners {
     boolean interrupted = Thread.currentThread().isInterrupted();
     var outer = delivering.get();
     delivering.set(event);
+    boolean everywhere = EveryInstance.set(true);
     try {
       publisher.publishEvent(published);
     } catch (Throwable e) {
       observation.error(e);
       log.error("A listener of {} failed", event.getClass().getSimpleName(), e);
     } finally {
+      EveryInstance.set(everywhere);
       delivering.set(outer);
     }
     if (!interrupted) {

@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.jobs;
 
+import io.memberlist.spring.internal.EveryInstance;
 import io.memberlist.spring.internal.jobs.JobCall.Due;
 import io.memberlist.spring.internal.jobs.JobCall.Granted;
 import java.lang.reflect.Array;
@@ -129,12 +130,14 @@ public final class JobGuard implements MethodInterceptor {
   private static @Nullable Object run(MethodInvocation invocation, JobRun run) throws Throwable {
     run.begin();
     Throwable failure = null;
+    boolean everywhere = EveryInstance.set(false);
     try {
       return invocation.proceed();
     } catch (Throwable e) {
       failure = e;
       throw e;
     } finally {
+      EveryInstance.set(everywhere);
       try (run) {
         run.end(failure);
       }
