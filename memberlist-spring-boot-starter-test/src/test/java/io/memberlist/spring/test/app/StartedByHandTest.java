@@ -69,6 +69,16 @@ class StartedByHandTest {
     }
   }
 
+  @Test
+  void anUnprotectedTestIsRefusedOnlyIfItAsksForTheNetwork() throws IOException {
+    var unverified = "--memberlist.gossip-verify-incoming=false";
+    try (var context = application().run(unverified, "--memberlist.join.seeds=own.invalid")) {
+      assertThat(context.getBean(Memberlist.class).config().bindAddr()).isEqualTo("127.0.0.1");
+    }
+    assertThatThrownBy(() -> application().run(unverified, "--memberlist.test.network=true"))
+        .hasMessageContaining("'memberlist.join.seeds' has orders.invalid");
+  }
+
   /** Has no annotation, so that other tests of this package do not find it. */
   static class SeedBeans {
     @Bean
