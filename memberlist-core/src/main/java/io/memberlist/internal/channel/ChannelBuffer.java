@@ -136,7 +136,7 @@ final class ChannelBuffer {
     return found;
   }
 
-  private Link linkTo(Peer peer) {
+  Link linkTo(Peer peer) {
     var link = peer.links.get(this);
     if (link == null) {
       link = new Link(peer, channel, backlog);

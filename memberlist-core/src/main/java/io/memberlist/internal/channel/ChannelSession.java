@@ -106,11 +106,7 @@ public final class ChannelSession {
       }
       receiver =
           new Receiver(
-              host,
-              id(),
-              handlerQueues,
-              lossReporter()::linkEnded,
-              name -> sender().askForSession(name));
+              host, id(), handlerQueues, lossReporter(), name -> sender().askForSession(name));
     }
     return receiver;
   }
@@ -193,6 +189,9 @@ public final class ChannelSession {
     if (started) {
       restarts.channelOpened();
       handlerQueue.start();
+      if (host.hasLeft() && !Channels.belongsToAFeature(channel.name())) {
+        greet(host.allNodes());
+      }
     }
   }
 
@@ -219,6 +218,13 @@ public final class ChannelSession {
     if (currentSender != null) {
       currentSender.memberChanged(node);
     }
+    if (node.name().equals(host.localName())) {
+      if (node.state() == NodeState.LEFT) {
+        greet(host.allNodes());
+      }
+    } else if (node.state() == NodeState.ALIVE && host.hasLeft()) {
+      greet(List.of(node));
+    }
     var currentReceiver = receiver;
     if (currentReceiver != null && currentReceiver.memberChanged(node)) {
       sender().askForSession(node.name());
@@ -231,6 +237,18 @@ public final class ChannelSession {
       lossReporter().memberChanged(node);
     }
     channels.values().forEach(OpenChannel::membersChanged);
+  }
+
+  /**
+   * Begins links to the members. Nobody probes a node that has left, so only a link can tell them
+   * if it is killed before its last messages have arrived.
+   */
+  private void greet(List<Node> members) {
+    var names =
+        channels.keySet().stream().filter(name -> !Channels.isForCoordination(name)).toList();
+    if (!names.isEmpty()) {
+      sender().greet(names, members);
+    }
   }
 
   /** Notes that this node was paused or unreachable, and so may have missed messages. */
@@ -318,7 +336,11 @@ public final class ChannelSession {
     }
     var current = sender;
     if (current != null) {
-      current.heardFrom(data.sender());
+      current.heardFrom(data);
+      if (current.isClosing() && host.hasLeft() && data.length() > 0) {
+        // Senders rely on this to pass their later messages to a successor without duplicates.
+        return new Receipt(Frame.Status.BUSY, id(), host.uptime(), data.link(), 0);
+      }
     }
     return receiver().receive(data);
   }

@@ -89,7 +89,15 @@ final class Dispatcher implements Transmitter.Context {
   /** Starts telling the receivers on all channels that this node has stopped sending. */
   void closeLinks() {
     closing = true;
-    destinations.others().forEach(this::changed);
+    for (var peer : destinations.others()) {
+      for (var link : peer.links.values()) {
+        if (link.confirmed == link.end) {
+          // The notice must not wait for the answer to a keep-alive: this node may stop sooner.
+          link.sendWindow.segments.clear();
+        }
+      }
+      changed(peer);
+    }
   }
 
   /**
@@ -152,8 +160,10 @@ final class Dispatcher implements Transmitter.Context {
     if (peer.support == Support.NONE && now - peer.answeredAt < PLAIN_ACK_VALID_NANOS) {
       return refuseAll(link, now);
     }
-    boolean mayOweGap = peer.support == Support.UNKNOWN && link.lostAt != Link.NEVER;
-    if (link.oldest() != null || mayOweGap || owesActivity(link, now)) {
+    boolean mayOweFrame = link.lostAt != Link.NEVER || (link.greets && !closing);
+    if (link.oldest() != null
+        || (peer.support == Support.UNKNOWN && mayOweFrame)
+        || owesActivity(link, now)) {
       setUnsettled(link, true);
       ask(peer, now);
       return NOT_DUE;

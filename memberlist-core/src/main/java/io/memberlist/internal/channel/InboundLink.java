@@ -22,7 +22,13 @@ final class InboundLink {
   private Activity activity = Activity.ACTIVE;
   private boolean skippedWhileNotOpen;
   private boolean failureReported;
-  private long lastMessageAt;
+
+  /** When this node last heard of a new message, or {@code NEVER} if the link has had none. */
+  long lastMessageAt = Link.NEVER;
+
+  /** When this node first saw that the sender had left the cluster, or {@code NEVER}. */
+  long senderLeftAt = Link.NEVER;
+
   long heardAt;
 
   /**
@@ -143,8 +149,8 @@ final class InboundLink {
     return activity != Activity.CLOSED && !failureReported;
   }
 
-  LinkReport asReport() {
-    return new LinkReport(senderSession, sender, channel, lastMessageAt, LinkReport.ANYBODY);
+  LinkReport asReport(long sentUntil) {
+    return new LinkReport(senderSession, sender, channel, sentUntil, LinkReport.ANYBODY);
   }
 
   /** Returns whether the sender should soon send either more data or a notice that it is idle. */

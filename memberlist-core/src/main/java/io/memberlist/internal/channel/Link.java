@@ -75,6 +75,9 @@ final class Link {
    */
   private boolean expected;
 
+  /** Whether this link begins even without a message, because this node has left the cluster. */
+  boolean greets;
+
   /** When the send loop must next check whether to send or resend anything to the peer. */
   long dueAt = Long.MAX_VALUE;
 
@@ -173,10 +176,11 @@ final class Link {
 
   /**
    * Returns whether the peer must be told when this node is idle or stops sending. That is so once
-   * messages have been queued for the peer, or if a third member may have told it to expect some.
+   * messages have been queued for the peer, if a third member may have told it to expect some, or
+   * if the link {@link #greets} it.
    */
   boolean isInUse() {
-    return end > 0 || expected;
+    return end > 0 || expected || greets;
   }
 
   /**

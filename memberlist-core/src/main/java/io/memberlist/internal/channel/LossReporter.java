@@ -126,6 +126,22 @@ final class LossReporter {
     }
   }
 
+  /**
+   * Reports a sender that has failed after its leave to the members that have joined since, or
+   * shortly before. It may never have heard of them, and they never declare it dead. A node that
+   * has left reports nothing, because no sender waits to tell it of a shutdown.
+   */
+  void failedAfterLeave(LinkReport link, long leftAt) {
+    var since = host.instant(leftAt - MARGIN_NANOS);
+    var newcomers =
+        host.allNodes().stream()
+            .filter(node -> !node.state().deadOrLeft() && node.stateChange().isAfter(since))
+            .toList();
+    if (!host.hasLeft() && !newcomers.isEmpty()) {
+      onWorker(() -> newcomers.forEach(node -> report(link, node.name())));
+    }
+  }
+
   /** Tries until there is a worker, because nothing else would repeat these reports. */
   private void onWorker(Runnable reports) {
     if (!host.execute(reports)) {

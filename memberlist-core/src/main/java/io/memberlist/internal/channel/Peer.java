@@ -38,6 +38,8 @@ final class Peer {
    */
   private static final long FASTEST_START_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
+  private static final long STILL_OPEN = Long.MAX_VALUE;
+
   /** Whether a peer's software supports the channel protocol. */
   enum Support {
     UNKNOWN,
@@ -116,6 +118,13 @@ final class Peer {
 
   private volatile @Nullable Answer lastAnswer;
   private boolean sessionLeft;
+
+  /**
+   * When the peer's session closed its links after a leave, from which time on it accepts no
+   * message. It is {@link #STILL_OPEN} until then, or {@code NEVER} if no such link has been heard.
+   */
+  private volatile long closedAt = Link.NEVER;
+
   private long receiptAt;
 
   /** When the peer's entry in the member table last changed. */
@@ -289,14 +298,29 @@ final class Peer {
       session = receipt.session();
       startedAfter = earliestStart;
       startedBefore = now - receipt.uptime() + drift;
-      // Estimate until when the peer's old process could receive messages. By default, that is
-      // until the new one started (startedBefore). A process that left and was replaced
-      // (handedOver) is assumed to have stopped soon after its last answer (stoppedAt). Later
-      // answers may have been lost, so go back at most STOPPED_AFTER_NANOS from startedBefore.
-      long endedBefore = Math.max(stoppedAt, startedBefore - STOPPED_AFTER_NANOS);
-      predecessorEndedBefore =
-          handedOver ? Math.min(startedBefore - FASTEST_START_NANOS, endedBefore) : startedBefore;
+      predecessorEndedBefore = handedOver ? handedOverBefore(stoppedAt) : startedBefore;
+      closedAt = Link.NEVER;
     }
     return true;
+  }
+
+  /** Records a frame that the peer has sent while it is not listed. The caller needs no lock. */
+  void noteFrame(Frame.Data data, long now) {
+    if (!data.channel().isEmpty() && hasAnswered(data.session(), Link.NEVER)) {
+      long at = data.activity() == Frame.Activity.CLOSED ? now : STILL_OPEN;
+      closedAt = closedAt == Link.NEVER ? at : Math.min(closedAt, at);
+    }
+  }
+
+  /**
+   * Returns until when a predecessor that had left could receive messages. Its links tell that.
+   * Without any, it is assumed to have stopped soon after its last answer, at {@code stoppedAt}.
+   */
+  private long handedOverBefore(long stoppedAt) {
+    if (closedAt != Link.NEVER) {
+      return Math.min(closedAt, startedBefore);
+    }
+    long endedBefore = Math.max(stoppedAt, startedBefore - STOPPED_AFTER_NANOS);
+    return Math.min(startedBefore - FASTEST_START_NANOS, endedBefore);
   }
 }

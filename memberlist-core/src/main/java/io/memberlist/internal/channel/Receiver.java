@@ -82,9 +82,9 @@ final class Receiver {
   private final Map<InboundLink, Boolean> awaited = new LinkedHashMap<>();
 
   private final Set<HandlerQueue> queuesToWake = new LinkedHashSet<>();
-  private final List<LinkReport> justEnded = new ArrayList<>();
+  private final List<Runnable> reportsToMake = new ArrayList<>();
   private final Set<String> sendersInDoubt = new LinkedHashSet<>();
-  private final Consumer<LinkReport> onEnded;
+  private final LossReporter lossReporter;
   private final Consumer<String> askForSession;
   private boolean ticking;
   private long forgotAt;
@@ -93,12 +93,12 @@ final class Receiver {
       ChannelHost host,
       long session,
       Map<String, HandlerQueue> handlerQueues,
-      Consumer<LinkReport> onEnded,
+      LossReporter lossReporter,
       Consumer<String> askForSession) {
     this.host = host;
     this.session = session;
     this.handlerQueues = handlerQueues;
-    this.onEnded = onEnded;
+    this.lossReporter = lossReporter;
     this.askForSession = askForSession;
     budget = new Reassembly.Budget(host.backlogBytes());
   }
@@ -139,13 +139,13 @@ final class Receiver {
     boolean wasOpenEnded = link.isOpenEnded();
     var status = link.receive(data, handlerQueue, now);
     if (wasOpenEnded && !link.isOpenEnded() && !LossReporter.owns(link.channel)) {
-      justEnded.add(link.asReport());
+      reportEnd(link);
     }
     if ((isNew || !wasOpenEnded) && link.isOpenEnded()) {
       verifySender(link);
     }
     if (!wasOpenEnded || !awaited.containsKey(link)) {
-      awaited.put(link, hasLeft(link.sender));
+      await(link, hasLeft(link.sender));
     }
     return new Receipt(status, session, now, data.link(), link.next());
   }
@@ -241,7 +241,7 @@ final class Receiver {
           fail(link, "it has been declared dead");
         } else {
           link.quietTicks = 0;
-          awaited.put(link, node.state() == NodeState.LEFT);
+          await(link, node.state() == NodeState.LEFT);
           inDoubt |= node.state() == NodeState.ALIVE;
         }
       }
@@ -307,8 +307,27 @@ final class Receiver {
       link.abandon();
     } else if (link.isOpenEnded()) {
       link.reportFailure(handlerQueue, reason, host.uptime());
-      justEnded.add(link.asReport());
+      reportEnd(link);
+      if (link.senderLeftAt != Link.NEVER) {
+        var report = link.asReport(host.uptime());
+        long leftAt = link.senderLeftAt;
+        reportsToMake.add(() -> lossReporter.failedAfterLeave(report, leftAt));
+      }
       queuesToWake.add(handlerQueue);
+    }
+  }
+
+  private void reportEnd(InboundLink link) {
+    if (link.lastMessageAt != Link.NEVER) {
+      var report = link.asReport(link.lastMessageAt);
+      reportsToMake.add(() -> lossReporter.linkEnded(report));
+    }
+  }
+
+  private void await(InboundLink link, boolean senderLeft) {
+    awaited.put(link, senderLeft);
+    if (senderLeft && link.senderLeftAt == Link.NEVER) {
+      link.senderLeftAt = host.uptime();
     }
   }
 
@@ -352,14 +371,14 @@ final class Receiver {
    */
   private void afterChange() {
     HandlerQueue[] toWake;
-    List<LinkReport> ended;
+    List<Runnable> reports;
     List<String> inDoubt;
     boolean startTicking;
     synchronized (this) {
       toWake = queuesToWake.toArray(new HandlerQueue[0]);
       queuesToWake.clear();
-      ended = List.copyOf(justEnded);
-      justEnded.clear();
+      reports = List.copyOf(reportsToMake);
+      reportsToMake.clear();
       inDoubt = List.copyOf(sendersInDoubt);
       sendersInDoubt.clear();
       startTicking = !ticking && !awaited.isEmpty();
@@ -368,7 +387,7 @@ final class Receiver {
     for (var handlerQueue : toWake) {
       handlerQueue.wake();
     }
-    ended.forEach(onEnded);
+    reports.forEach(Runnable::run);
     inDoubt.forEach(askForSession);
     if (startTicking) {
       host.scheduleAt(host.uptime() + TICK_NANOS, this::tick);

@@ -24,7 +24,7 @@ final class Sender {
 
   /**
    * The minimum time between two notices to the send loop that data has arrived from the same peer
-   * ({@link #heardFrom(String)}), so that a flood of packets does not flood the loop.
+   * ({@link #heardFrom(Frame.Data)}), so that a flood of packets does not flood the loop.
    */
   private static final long NEWS_INTERVAL_NANOS = 100_000_000;
 
@@ -59,13 +59,7 @@ final class Sender {
       if (closing || closed) {
         return false;
       }
-      var channelBuffer = channelBuffers.get(channel);
-      if (channelBuffer == null) {
-        channelBuffer =
-            new ChannelBuffer(
-                channel, destinations, backlog, host.backlogBytes(), dispatcher::changed);
-        channelBuffers.put(channel, channelBuffer);
-      }
+      var channelBuffer = bufferOf(channel);
       if (!channelBuffer.fits(to, message)) {
         seal(channelBuffer, host.uptime());
       }
@@ -73,6 +67,37 @@ final class Sender {
     }
     sendLoop.wake();
     return true;
+  }
+
+  private ChannelBuffer bufferOf(String channel) {
+    var channelBuffer = channelBuffers.get(channel);
+    if (channelBuffer == null) {
+      channelBuffer =
+          new ChannelBuffer(
+              channel, destinations, backlog, host.backlogBytes(), dispatcher::changed);
+      channelBuffers.put(channel, channelBuffer);
+    }
+    return channelBuffer;
+  }
+
+  /** Begins a link on each channel to each of the nodes that is another member. */
+  void greet(List<String> channels, List<Node> nodes) {
+    sendLoop.submit(
+        () -> {
+          long now = host.uptime();
+          destinations.copyAll(now);
+          updatePeers(now);
+          for (var node : nodes) {
+            var peer = destinations.find(node.name());
+            if (peer != null && peer.listed && !closing) {
+              for (var channel : channels) {
+                var link = bufferOf(channel).linkTo(peer);
+                link.greets = true;
+                dispatcher.changed(link);
+              }
+            }
+          }
+        });
   }
 
   /**
@@ -124,11 +149,12 @@ final class Sender {
     }
   }
 
-  /** Notes that the named node has sent channel data, so it is running and supports channels. */
-  void heardFrom(String name) {
-    var peer = destinations.find(name);
+  /** Notes that a node has sent channel data, so it is running and supports channels. */
+  void heardFrom(Frame.Data data) {
+    var peer = destinations.find(data.sender());
     if (peer != null && (!peer.listed || peer.support == Support.NONE)) {
       long now = host.uptime();
+      peer.noteFrame(data, now);
       if (peer.heardAt < now - NEWS_INTERVAL_NANOS) {
         peer.heardAt = now;
         sendLoop.submit(() -> heardFrom(peer, now));

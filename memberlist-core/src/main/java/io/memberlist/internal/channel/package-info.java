@@ -47,7 +47,7 @@
  *
  * <p>A receiver notices a loss on a link by itself: the offsets jump, or the link is never closed.
  * But if a sender stops before its first frame has arrived, the receiver has no link. That is
- * detected in four ways:
+ * detected in six ways:
  *
  * <ul>
  *   <li>The sender is declared dead, or leaves during an absence of the receiver. {@code
@@ -58,6 +58,10 @@
  *       introduction to a witness, whose {@code LossReporter} forwards it.
  *   <li>The receiver was absent for the sender's whole session. A witness that had a link from that
  *       sender reports the end of that link when the receiver returns.
+ *   <li>The sender is killed after its leave. It has <em>greeted</em> each member when it left, by
+ *       beginning a link without a message.
+ *   <li>That sender never heard of the receiver, which is new. The members that it has greeted
+ *       report the failure.
  * </ul>
  *
  * <p>A witness's report may no longer be true when it arrives, or the witness may have had a

@@ -135,6 +135,68 @@ class RestartTest {
     assertThat(successor.heard).containsExactly("a!DROPPED");
   }
 
+  private void leave() {
+    b.learn("b", LEFT);
+    a.learn("b", LEFT);
+    network.runSeconds(1.1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0.001, 0.01, 0.1})
+  void aQuickSuccessorRepeatsNothingWhoseReceiptWasLost(double startsAfter) {
+    leave();
+    network.packetsBlocked = (from, to) -> from.equals("b");
+    network.streamsBlocked = (from, to) -> true;
+    network.runSeconds(1);
+    a.send("x");
+    network.runSeconds(0.03);
+    b.kill();
+    network.runSeconds(startsAfter);
+    var successor = network.start("b");
+    network.packetsBlocked = (from, to) -> false;
+    network.latency = 200_000_000;
+    network.runSeconds(5);
+
+    assertThat(b.heard).containsExactly("a:x");
+    assertThat(successor.heard).containsExactly("a!DROPPED");
+  }
+
+  @Test
+  void aQuickSuccessorAloneGetsWhatWasSentAfterItsPredecessorHadClosed() {
+    leave();
+    b.session.sender().closeLinks();
+    network.runSeconds(0.01);
+    network.packetsBlocked = (from, to) -> from.equals("b");
+    a.send("x");
+    network.runSeconds(0.001);
+    var successor = network.start("b");
+    network.heal();
+    network.latency = 5_000_000;
+    network.runSeconds(5);
+
+    assertThat(b.heard).isEmpty();
+    assertThat(successor.heard).containsExactly("a:x");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 10, 100, 400, 1000})
+  void aPredecessorThatHasClosedItsLinksCausesNoGap(int startsAt) {
+    leave();
+    b.stop();
+    Member successor = null;
+    for (int i = 0; i < 2000; i++) {
+      successor = i == startsAt ? network.start("b") : successor;
+      a.sendNumbers(i, i + 1, 10);
+      network.runSeconds(0.0005);
+    }
+    network.runSeconds(1);
+
+    assertThat(a.heard).isEmpty();
+    assertThat(successor.heard)
+        .doesNotContain("a!DROPPED")
+        .endsWith(numbers("a", startsAt, 2000).toArray(String[]::new));
+  }
+
   private void sendBeforeASuccessorStarts() {
     b.kill();
     a.learn("b", LEFT);
