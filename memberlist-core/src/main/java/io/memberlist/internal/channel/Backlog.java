@@ -1,14 +1,19 @@
 package io.memberlist.internal.channel;
 
+import static java.util.Objects.requireNonNull;
+
 import io.memberlist.metrics.Metric;
-import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the total size and the age of the chunks (batches of messages) that a sender keeps. The
  * oldest are dropped first; they are the ones that slow or unreachable members have not confirmed.
+ * A channel that takes little room is spared, so that a flood on another costs it no message.
  *
  * <p>Recent broadcasts stay in a <em>history</em> even when they are confirmed. They are replayed
  * to members that had already joined, but that the sender discovers only later.
@@ -36,10 +41,16 @@ final class Backlog {
     void dropped(Link link, Chunk chunk, Metric reason);
   }
 
+  /** The chunks of one channel, oldest first. */
+  private static final class Share {
+    final Set<Chunk> chunks = new LinkedHashSet<>();
+    long bytes;
+  }
+
   private final long limit;
   private final DropListener listener;
-  private final Set<Chunk> chunks = new LinkedHashSet<>();
-  private final ArrayDeque<Chunk> history = new ArrayDeque<>();
+  private final Map<ChannelBuffer, Share> shares = new LinkedHashMap<>();
+  private final Set<Chunk> history = new LinkedHashSet<>();
   private long bytes;
   private long historyBytes;
   private long unconfirmedBytes;
@@ -100,37 +111,60 @@ final class Backlog {
 
   private void keep(Chunk chunk) {
     if (chunk.links == 0 && !chunk.inHistory) {
-      chunks.add(chunk);
+      var share = shareOf(chunk);
+      share.chunks.add(chunk);
+      share.bytes += chunk.cost();
       bytes += chunk.cost();
     }
   }
 
   private void discardIfUnused(Chunk chunk) {
     if (chunk.links == 0 && !chunk.inHistory) {
-      chunks.remove(chunk);
+      var share = shareOf(chunk);
+      share.chunks.remove(chunk);
+      share.bytes -= chunk.cost();
       bytes -= chunk.cost();
     }
+  }
+
+  private Share shareOf(Chunk chunk) {
+    return shares.computeIfAbsent(chunk.channelBuffer, channel -> new Share());
   }
 
   /** Drops the oldest message batches until the backlog is within its limits on size and age. */
   void trim(long now) {
     while (historyBytes > limit / 4) {
-      forgetOldest();
+      forget(history.iterator().next());
     }
     while (bytes > limit) {
-      dropOldest(Metric.CHANNEL_DROPPED_FULL);
+      // The spared channels together leave room for the largest message.
+      var chunk = oldestAbove(limit / 4 / shares.size());
+      drop(chunk != null ? chunk : requireNonNull(oldestAbove(0)), Metric.CHANNEL_DROPPED_FULL);
     }
     while (nextExpiry() <= now) {
-      dropOldest(Metric.CHANNEL_DROPPED_EXPIRED);
+      drop(requireNonNull(oldestAbove(0)), Metric.CHANNEL_DROPPED_EXPIRED);
     }
   }
 
   long nextExpiry() {
-    return chunks.isEmpty() ? Long.MAX_VALUE : chunks.iterator().next().sentAt + MAX_AGE_NANOS;
+    var chunk = oldestAbove(0);
+    return chunk == null ? Long.MAX_VALUE : chunk.sentAt + MAX_AGE_NANOS;
   }
 
-  private void forgetOldest() {
-    var chunk = history.remove();
+  /** Returns the oldest chunk of the channels that keep more than that many bytes. */
+  private @Nullable Chunk oldestAbove(long shareBytes) {
+    Chunk oldest = null;
+    for (var share : shares.values()) {
+      if (share.bytes > shareBytes) {
+        var chunk = share.chunks.iterator().next();
+        oldest = oldest == null || chunk.number < oldest.number ? chunk : oldest;
+      }
+    }
+    return oldest;
+  }
+
+  private void forget(Chunk chunk) {
+    history.remove(chunk);
     historyBytes -= chunk.cost();
     chunk.inHistory = false;
     chunk.channelBuffer.forgot(chunk);
@@ -138,13 +172,13 @@ final class Backlog {
   }
 
   /**
-   * Drops the oldest message batch from every receiver's send queue (link), and from the broadcasts
-   * that are kept for replay. Each queue is ordered by age, so only its head has to be checked.
+   * Drops a channel's oldest message batch from every receiver's send queue (link), and from the
+   * broadcasts that are kept for replay. Each queue is ordered by age, so only its head has to be
+   * checked.
    */
-  private void dropOldest(Metric reason) {
-    var chunk = chunks.iterator().next();
+  private void drop(Chunk chunk, Metric reason) {
     if (chunk.inHistory) {
-      forgetOldest();
+      forget(chunk);
     }
     for (var links = chunk.possibleHolders().iterator(); chunk.links > 0; ) {
       var link = links.next();
