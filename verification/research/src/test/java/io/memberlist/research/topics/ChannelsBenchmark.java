@@ -3,6 +3,7 @@ package io.memberlist.research.topics;
 import static io.memberlist.research.topics.Contender.CHANNEL;
 import static io.memberlist.research.topics.Contender.EVENTS;
 import static io.memberlist.research.topics.Contender.HAZELCAST;
+import static io.memberlist.research.topics.Contender.HAZELCAST_EVENTS;
 import static io.memberlist.research.topics.Contender.JGROUPS;
 import static io.memberlist.research.topics.Contender.NESTED_EVENTS;
 import static org.junit.jupiter.api.Assertions.assertAll;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,12 +31,12 @@ import org.junit.jupiter.api.function.Executable;
  * -Ddocs=write} the results of a whole run replace their tables in {@code docs/figures.md}.
  *
  * <p>{@code -Dchannels.rows=events,ask} selects rows, {@code -Dchannels.members=3} the cluster
- * sizes, {@code -Dchannels.warmUp=120} sets the rounds of every warm-up, and {@code
- * -Dchannels.seconds=0.2} shortens the rounds.
+ * sizes, {@code -Dchannels.passes=1} the JVMs for each contender, {@code -Dchannels.warmUp=120}
+ * sets the rounds of every warm-up, and {@code -Dchannels.seconds=0.2} shortens the rounds.
  */
 class ChannelsBenchmark {
 
-  private static final String ALL_ROWS = "events,bytes,ask,evictions,loss,receivers";
+  private static final String ALL_ROWS = "json,events,bytes,ask,evictions,loss,receivers";
   private static final String ALL_SIZES = "3,8";
   private static final List<String> ROWS = setting("channels.rows", ALL_ROWS);
   private static final List<String> SIZES = setting("channels.members", ALL_SIZES);
@@ -61,6 +63,7 @@ class ChannelsBenchmark {
       throw new IllegalArgumentException("channels.rows=" + ROWS + ": choose from " + ALL_ROWS);
     }
     var parts = new ArrayList<Executable>();
+    parts.add(part(this::json, "json"));
     for (var members : SIZES) {
       parts.add(part(() -> events(members), "events"));
       parts.add(part(() -> bytes(members), "bytes"));
@@ -92,6 +95,29 @@ class ChannelsBenchmark {
     return String.join("\n", compared, alone, costs);
   }
 
+  /** Compares equal work among three members. */
+  private void json() throws Exception {
+    var results =
+        Comparison.run(
+            List.of(HAZELCAST_EVENTS, EVENTS),
+            (contender, pass) ->
+                trial(TopicTrial.class, contender, "3", "latency", "quiet", "large"));
+    BiConsumer<String, String> row =
+        (measure, title) -> ratio(title, "3", results.cells(measure, EVENTS, HAZELCAST_EVENTS));
+    row.accept("rate", "Spring events a second, beside Hazelcast with JSON and a Spring listener");
+    row.accept("rateCpu", "µs of CPU for each of those events");
+    row.accept("cold", "events a second in the first ten seconds");
+    row.accept("coldCpu", "µs of CPU for each event in the first ten seconds");
+    row.accept("large", "events of 50 kB a second");
+    row.accept("largeCpu", "µs of CPU for each event of 50 kB");
+    row.accept("latency", "one event alone, ms");
+    row.accept("quiet", "one event after 9 s of quiet, ms");
+    ratio(
+        "threads started for that event",
+        "3",
+        results.cellsWithoutRatio("quietThreads", EVENTS, HAZELCAST_EVENTS));
+  }
+
   private void events(String members) throws Exception {
     boolean small = members.equals("3");
     var results =
@@ -110,7 +136,6 @@ class ChannelsBenchmark {
         members,
         results.cells("rate", EVENTS, HAZELCAST));
     if (small) {
-      ratio("the same in the first ten seconds", members, results.cells("cold", EVENTS, HAZELCAST));
       tenfold(results.firstPass(EVENTS));
     }
     ratio(
@@ -175,7 +200,8 @@ class ChannelsBenchmark {
    */
   private static int warmUpRounds(Contender contender, String members) {
     return switch (contender) {
-      case EVENTS, NESTED_EVENTS, HAZELCAST -> Integer.parseInt(members) <= 3 ? 60 : 120;
+      case EVENTS, NESTED_EVENTS, HAZELCAST, HAZELCAST_EVENTS ->
+          Integer.parseInt(members) <= 3 ? 60 : 120;
       case CHANNEL, JGROUPS -> Integer.parseInt(members) <= 3 ? 30 : 60;
     };
   }

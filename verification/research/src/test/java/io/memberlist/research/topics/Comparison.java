@@ -8,7 +8,7 @@ import java.util.Map;
 /** The results of contenders that take turns, so that a drift of the machine affects them all. */
 final class Comparison {
 
-  private static final int PASSES = 3;
+  private static final int PASSES = Integer.getInteger("channels.passes", 3);
 
   /** Measures a contender in a fresh JVM, and returns the results by name. */
   interface Trial {
@@ -41,6 +41,12 @@ final class Comparison {
     var our = samples(ours, measure);
     var their = samples(theirs, measure);
     return String.join(" | ", our.summary(), their.summary(), our.ratioTo(their));
+  }
+
+  /** Returns the same cells without a ratio, for a figure that can be zero. */
+  String cellsWithoutRatio(String measure, Contender ours, Contender theirs) {
+    return String.join(
+        " | ", samples(ours, measure).summary(), samples(theirs, measure).summary(), "");
   }
 
   private Samples samples(Contender contender, String measure) {

@@ -7,6 +7,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.channel.Channel;
 import io.memberlist.research.peers.Benchmarks;
 import io.memberlist.research.peers.JGroupsStack;
+import io.memberlist.research.topics.SpringCluster.PriceChanged;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.jgroups.BytesMessage;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
 import org.jgroups.Receiver;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What is compared. Each is kept on loopback, and otherwise has its defaults unless noted. */
 enum Contender {
@@ -38,18 +40,40 @@ enum Contender {
   HAZELCAST {
     @Override
     Topic start(int members, Subscribers subscribers) {
-      var instances = new ArrayList<HazelcastInstance>();
-      for (int i = 0; i < members; i++) {
-        instances.add(Hazelcast.newHazelcastInstance(hazelcast(FIRST_PORT + i)));
-      }
+      var instances = startHazelcast(members);
       for (var each : instances) {
-        Subscribers.await(() -> each.getCluster().getMembers().size() == members, "the members");
         var subscriber = subscribers.add();
         each.<byte[]>getTopic(NAME)
             .addMessageListener(m -> subscriber.accept(Topic.number(m.getMessageObject())));
       }
       var topic = instances.get(0).<byte[]>getTopic(NAME);
       return number -> topic.publish(Topic.message(number));
+    }
+  },
+
+  /**
+   * The work of {@link #EVENTS} on a topic: the other members read JSON and pass the event to a
+   * Spring listener, and the publisher's own listener gets the object.
+   */
+  HAZELCAST_EVENTS {
+    @Override
+    Topic start(int members, Subscribers subscribers) {
+      var instances = startHazelcast(members);
+      for (var each : instances.subList(1, members)) {
+        var context = SpringCluster.listenerAlone(subscribers, true);
+        var reader = new JsonMapper().readerFor(PriceChanged.class);
+        each.<byte[]>getTopic(NAME)
+            .addMessageListener(
+                m -> context.publishEvent(reader.<PriceChanged>readValue(m.getMessageObject())));
+      }
+      var own = SpringCluster.listenerAlone(subscribers, false);
+      var writer = new JsonMapper().writerFor(PriceChanged.class);
+      var topic = instances.get(0).<byte[]>getTopic(NAME);
+      return SpringCluster.topic(
+          event -> {
+            topic.publish(writer.writeValueAsBytes(event));
+            own.publishEvent(event);
+          });
     }
   },
 
@@ -104,6 +128,17 @@ enum Contender {
 
   /** Starts a cluster, which runs until the process exits. */
   abstract Topic start(int members, Subscribers subscribers) throws Exception;
+
+  private static List<HazelcastInstance> startHazelcast(int members) {
+    var instances = new ArrayList<HazelcastInstance>();
+    for (int i = 0; i < members; i++) {
+      instances.add(Hazelcast.newHazelcastInstance(hazelcast(FIRST_PORT + i)));
+    }
+    for (var each : instances) {
+      Subscribers.await(() -> each.getCluster().getMembers().size() == members, "the members");
+    }
+    return instances;
+  }
 
   private static com.hazelcast.config.Config hazelcast(int port) {
     var config =

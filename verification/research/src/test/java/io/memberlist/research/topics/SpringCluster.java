@@ -6,17 +6,23 @@ import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.event.DefaultEventListenerFactory;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.event.EventListenerMethodProcessor;
+import org.springframework.context.support.GenericApplicationContext;
 
 /** Instances of a Spring Boot application in this process. */
 final class SpringCluster {
 
   /** The number and this text have the size of the others' messages. */
   static final String TEXT = "x".repeat(Topic.MESSAGE_BYTES - Long.BYTES);
+
+  private static final String LARGE_TEXT = "x".repeat(Topic.LARGE_BYTES - Long.BYTES);
 
   @ClusterEvent("price-changed")
   public record PriceChanged(long number, String text) {}
@@ -49,9 +55,10 @@ final class SpringCluster {
 
     @SuppressWarnings("ReferenceEquality") // Only identity tells a copy from the publisher's text.
     private void receive(long number, String text) {
-      if (!TEXT.equals(text)) {
+      var sent = text.length() > TEXT.length() ? LARGE_TEXT : TEXT;
+      if (!sent.equals(text)) {
         subscribers.fail("event " + number + " has lost its text");
-      } else if (remote && text == TEXT) {
+      } else if (remote && text == sent) {
         subscribers.fail("event " + number + " was not serialized on its way to another instance");
       } else {
         subscriber.accept(number);
@@ -72,9 +79,35 @@ final class SpringCluster {
       throw new IllegalStateException("the events would be written as " + codec + ", not as JSON");
     }
     var publisher = instances.get(0).getBean(ClusterEventPublisher.class);
-    return number ->
-        publisher.publish(
-            nested ? new PricesChanged(number, List.of(TEXT)) : new PriceChanged(number, TEXT));
+    return nested
+        ? number -> publisher.publish(new PricesChanged(number, List.of(TEXT)))
+        : topic(publisher::publish);
+  }
+
+  /** Returns a topic that passes its events to the publisher. */
+  static Topic topic(Consumer<PriceChanged> publisher) {
+    return new Topic() {
+      @Override
+      public void publish(long number) {
+        publisher.accept(new PriceChanged(number, TEXT));
+      }
+
+      @Override
+      public void publishLarge(long number) {
+        publisher.accept(new PriceChanged(number, LARGE_TEXT));
+      }
+    };
+  }
+
+  /** Returns a context with the same listener, but without this library. */
+  static ApplicationContext listenerAlone(Subscribers subscribers, boolean remote) {
+    var context = new GenericApplicationContext();
+    context.registerBean(EventListenerMethodProcessor.class);
+    context.registerBean(DefaultEventListenerFactory.class);
+    context.registerBean(Listening.class, Listening::new);
+    context.refresh();
+    context.getBean(Listening.class).subscribe(subscribers, remote);
+    return context;
   }
 
   static List<ApplicationContext> start(Class<?> application, int members, String... properties) {

@@ -1,13 +1,15 @@
 package io.memberlist.research.topics;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A process that measures one contender. The arguments are the contender, the number of members,
  * the seconds of a round, the rounds of the warm-up, and what to measure besides the cold and the
- * warm rate: any of "paced", "latency" and "tenfold".
+ * warm rate: any of "paced", "latency", "quiet", "large" and "tenfold".
  */
 final class TopicTrial {
 
@@ -17,7 +19,14 @@ final class TopicTrial {
   /** The same limit for the row "paced". */
   private static final int PACED_WINDOW = 2_000;
 
+  /** The same limit for large events, which keeps them far below the size of any queue. */
+  private static final int LARGE_WINDOW = 64;
+
+  /** The limit is checked after this many messages, or after a quarter of it if that is less. */
   private static final int STRIDE = 500;
+
+  private static final int QUIET_ROUNDS = 9;
+  private static final int EVENTS_AFTER_QUIET = 5;
 
   /** The first rounds of the warm-up give the cold rate. */
   private static final int COLD_ROUNDS = 10;
@@ -32,7 +41,11 @@ final class TopicTrial {
   /** The JVM compiles a method fully after 15,000 calls. */
   private static final int SINGLE_WARM_UPS_A_ROUND = 20_000;
 
-  private record Progress(long received, long nanos) {
+  private record Progress(long received, long nanos, long cpuNanos) {
+    double cpuMicrosSince(Progress earlier) {
+      return (cpuNanos - earlier.cpuNanos) / 1e3 / (received - earlier.received);
+    }
+
     double rateSince(Progress earlier) {
       return (received - earlier.received) * 1e9 / (nanos - earlier.nanos);
     }
@@ -42,6 +55,7 @@ final class TopicTrial {
   private final Topic topic;
   private final long roundNanos;
   private int window = WINDOW;
+  private boolean large;
   private long published;
 
   private TopicTrial(Contender contender, int members, double seconds) throws Exception {
@@ -60,10 +74,9 @@ final class TopicTrial {
   }
 
   private void measure(int warmUpRounds, List<String> measures) throws Exception {
-    TrialProcess.result("cold", flood("cold", COLD_ROUNDS));
+    measureFlood("cold", "cold", COLD_ROUNDS);
     flood("warm-up", warmUpRounds - COLD_ROUNDS);
-    double rate = flood("measured", ROUNDS);
-    TrialProcess.result("rate", rate);
+    double rate = measureFlood("rate", "measured", ROUNDS);
     if (measures.contains("paced")) {
       window = PACED_WINDOW;
       flood("settling", SETTLING_ROUNDS);
@@ -72,6 +85,12 @@ final class TopicTrial {
     subscribers.awaitReceived(published);
     if (measures.contains("latency")) {
       TrialProcess.result("latency", medianLatency());
+    }
+    if (measures.contains("quiet")) {
+      measureAfterQuiet();
+    }
+    if (measures.contains("large")) {
+      measureLarge();
     }
     // This comes last because only one JVM runs it, and it must not affect a compared figure.
     if (measures.contains("tenfold")) {
@@ -82,6 +101,41 @@ final class TopicTrial {
       publishFixedCount("once", count);
       publishFixedCount("tenfold", 10 * count);
     }
+  }
+
+  /** Reports the rate of a flood, and the CPU time of the whole process for each message. */
+  private double measureFlood(String name, String phase, int rounds) throws Exception {
+    var start = progress();
+    double rate = flood(phase, rounds);
+    TrialProcess.result(name, rate);
+    TrialProcess.result(name + "Cpu", progress().cpuMicrosSince(start));
+    return rate;
+  }
+
+  private void measureLarge() throws Exception {
+    large = true;
+    window = LARGE_WINDOW;
+    flood("large warm-up", ROUNDS);
+    measureFlood("large", "large measured", ROUNDS);
+    subscribers.awaitReceived(published);
+    large = false;
+    window = WINDOW;
+  }
+
+  private void measureAfterQuiet() throws Exception {
+    var threads = ManagementFactory.getThreadMXBean();
+    var millis = new double[EVENTS_AFTER_QUIET];
+    long started = 0;
+    subscribers.timeArrivals(true);
+    for (int i = 0; i < millis.length; i++) {
+      TimeUnit.NANOSECONDS.sleep(QUIET_ROUNDS * roundNanos);
+      long before = threads.getTotalStartedThreadCount();
+      millis[i] = publishOne() / 1e6;
+      started += threads.getTotalStartedThreadCount() - before;
+    }
+    subscribers.timeArrivals(false);
+    TrialProcess.result("quiet", new Samples(Arrays.stream(millis)).median());
+    TrialProcess.result("quietThreads", (double) started / millis.length);
   }
 
   /**
@@ -103,13 +157,18 @@ final class TopicTrial {
   }
 
   private Progress progress() {
-    return new Progress(subscribers.receivedByAll(), System.nanoTime());
+    var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    return new Progress(subscribers.receivedByAll(), System.nanoTime(), system.getProcessCpuTime());
   }
 
   private void publishStride() throws Exception {
     subscribers.awaitReceived(published - window);
-    for (int i = 0; i < STRIDE; i++) {
-      topic.publish(published++);
+    for (int i = Math.min(STRIDE, window / 4); i > 0; i--) {
+      if (large) {
+        topic.publishLarge(published++);
+      } else {
+        topic.publish(published++);
+      }
     }
   }
 
