@@ -1,5 +1,6 @@
 package io.memberlist.cluster.internal.request;
 
+import java.util.concurrent.TimeUnit;
 import static io.memberlist.cluster.internal.request.OpenRequest.UNKNOWN;
 
 import io.memberlist.Memberlist;
@@ -42,12 +43,14 @@ final class Asker {
   private final Channel channel;
   private final RequestLimits limits;
   private final Outcomes outcomes;
+  private final Outbox outbox;
   private final Workers completions;
   private final Map<Long, OpenRequest<?>> open = new LinkedHashMap<>();
   private boolean stopping;
   volatile RequestTracing tracing = RequestTracing.NONE;
 
-  Asker(Memberlist node, Channel channel, RequestLimits limits, Outcomes outcomes) {
+  Asker(Memberlist node, Channel channel, RequestLimits limits, Outcomes outcomes, Outbox outbox) {
+    this.outbox = outbox;
     this.node = node;
     this.channel = channel;
     this.limits = limits;
@@ -132,14 +135,29 @@ final class Asker {
     var listed = new ArrayList<String>();
     var gone = new ArrayList<String>();
     request.awaited().forEach(name -> (isListed(state(name)) ? listed : gone).add(name));
-    int millis = (int) timeLeft.toMillis();
+    long deadline = channel.nanoTime() + timeLeft.toNanos();
+    outbox.ask(
+        listed,
+        new Outbox.Question(
+            request.id,
+            RequestMessage.Question.size(request.type.name(), body),
+            members -> transmit(request, body, members, deadline)));
+    if (request.awaited().isEmpty()) {
+      // It has timed out or was stopped on another thread, possibly before it was queued.
+      listed.forEach(name -> outbox.ended(name, request.id));
+    }
+    gone.forEach(name -> end(request, new Missing<>(name, Missing.Cause.GONE)));
+  }
+
+  private void transmit(
+      OpenRequest<?> request, byte[] body, Collection<String> members, long deadline) {
+    int millis = (int) TimeUnit.NANOSECONDS.toMillis(deadline - channel.nanoTime());
     if (request.trace.length > 0) {
-      channel.send(listed, new RequestMessage.Trace(request.id, request.trace).encode());
+      channel.send(members, new RequestMessage.Trace(request.id, request.trace).encode());
     }
     channel.send(
-        listed,
+        members,
         new RequestMessage.Question(request.id, millis, request.type.name(), body).encode());
-    gone.forEach(name -> end(request, new Missing<>(name, Missing.Cause.GONE)));
   }
 
   private void register(OpenRequest<?> request) {
@@ -221,11 +239,12 @@ final class Asker {
    * that has all its answers but whose completion is still queued.
    */
   private void timedOut(OpenRequest<?> request) {
-    request.giveUp(Missing.Cause.TIMED_OUT);
+    request.giveUp(Missing.Cause.TIMED_OUT).forEach(name -> outbox.ended(name, request.id));
     completions.executeAtOnce(() -> complete(request));
   }
 
   private void end(OpenRequest<?> request, Answer<byte[]> answer) {
+    outbox.ended(answer.member(), request.id);
     if (request.add(answer)) {
       completions.execute(() -> complete(request));
     }
@@ -301,7 +320,7 @@ final class Asker {
       stopping = true;
     }
     for (var request : snapshot()) {
-      request.giveUp(Missing.Cause.STOPPED);
+      request.giveUp(Missing.Cause.STOPPED).forEach(name -> outbox.ended(name, request.id));
       complete(request);
     }
   }

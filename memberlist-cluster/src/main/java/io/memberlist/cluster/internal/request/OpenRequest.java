@@ -65,9 +65,11 @@ final class OpenRequest<A> {
     return awaited.isEmpty();
   }
 
-  /** Records a missing answer with the given cause for every member that has not answered. */
-  synchronized void giveUp(Missing.Cause cause) {
-    awaited().forEach(member -> add(new Missing<>(member, cause)));
+  /** Records a missing answer for every member that has not answered, and returns those. */
+  synchronized List<String> giveUp(Missing.Cause cause) {
+    var members = awaited();
+    members.forEach(member -> add(new Missing<>(member, cause)));
+    return members;
   }
 
   /** Returns the answers, with their values decoded by the application's codec. */

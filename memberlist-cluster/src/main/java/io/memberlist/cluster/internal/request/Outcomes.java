@@ -39,7 +39,11 @@ final class Outcomes {
   }
 
   void count(Counter counter) {
-    counts.incrementAndGet(counter.ordinal());
+    count(counter, 1);
+  }
+
+  void count(Counter counter, int times) {
+    counts.addAndGet(counter.ordinal(), times);
   }
 
   long get(Counter counter) {

@@ -28,6 +28,7 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
 
   private final Channel channel;
   private final Outcomes outcomes;
+  private final Outbox outbox;
   private final Asker asker;
   private final Responder responder;
   private boolean startedBefore;
@@ -35,8 +36,9 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
   private RequestChannel(Memberlist node, Channel channel, RequestLimits limits) {
     this.channel = channel;
     outcomes = new Outcomes(channel);
-    asker = new Asker(node, channel, limits, outcomes);
-    responder = new Responder(node, channel, limits, outcomes);
+    outbox = new Outbox(node, channel, limits, outcomes);
+    asker = new Asker(node, channel, limits, outcomes, outbox);
+    responder = new Responder(node, channel, limits, outcomes, outbox);
   }
 
   public static RequestChannel open(Memberlist node, RequestLimits limits) {
@@ -68,6 +70,7 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
     } else if (message instanceof RequestMessage.Value value) {
       asker.answered(value.id(), new Answer.Value<>(sender, value.body()));
     } else if (message instanceof RequestMessage.Failure failure) {
+      outbox.confirmed(sender, failure.id());
       asker.answered(failure.id(), new Failure<>(sender, failure.cause(), failure.text()));
     } else {
       outcomes.warn("malformed", "Ignored a malformed request or answer from " + sender, null);
@@ -92,6 +95,7 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
   private void refused(String member, byte[] bytes) {
     if (RequestMessage.decode(bytes) instanceof RequestMessage.Question question) {
       var text = "this member takes no requests";
+      outbox.confirmed(member, question.id());
       asker.answered(question.id(), new Failure<>(member, Failure.Cause.NO_HANDLER, text));
     }
   }
@@ -132,6 +136,7 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
   @Override
   public void started() {
     if (startedBefore) {
+      outbox.reset();
       responder.restarted();
       asker.restarted();
     }
@@ -152,5 +157,6 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
     channel.close();
     asker.close();
     responder.close();
+    outbox.reset();
   }
 }

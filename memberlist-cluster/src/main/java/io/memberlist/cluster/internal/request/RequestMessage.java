@@ -24,8 +24,12 @@ sealed interface RequestMessage {
     @Override
     public byte[] encode() {
       var name = type.getBytes(UTF_8);
-      var out = header(1, id, Integer.BYTES + 1 + name.length + body.length).putInt(timeoutMillis);
+      var out = header(1, id, size(type, body) - HEADER_BYTES).putInt(timeoutMillis);
       return out.put((byte) name.length).put(name).put(body).array();
+    }
+
+    static int size(String type, byte[] body) {
+      return HEADER_BYTES + Integer.BYTES + 1 + type.getBytes(UTF_8).length + body.length;
     }
   }
 

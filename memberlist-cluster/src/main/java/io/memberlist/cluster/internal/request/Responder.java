@@ -56,6 +56,7 @@ final class Responder {
   private final Channel channel;
   private final RequestLimits limits;
   private final Outcomes outcomes;
+  private final Outbox outbox;
   private final Workers workers;
   private final Map<String, Handler<?, ?>> handlers = new ConcurrentHashMap<>();
   private final Set<Call> calls = new HashSet<>();
@@ -69,11 +70,16 @@ final class Responder {
 
   volatile RequestTracing tracing = RequestTracing.NONE;
 
-  Responder(Memberlist node, Channel channel, RequestLimits limits, Outcomes outcomes) {
+  Responder(Memberlist node, Channel channel, RequestLimits limits, Outcomes outcomes, Outbox outbox) {
+    this.outbox = outbox;
     this.channel = channel;
     this.limits = limits;
     this.outcomes = outcomes;
     workers = new Workers(node, channel.name() + ".handler", limits.handlers());
+  }
+
+  static long maxWaitingBytes(RequestLimits limits) {
+    return (long) WAITING_BYTES_FACTOR * limits.maxBytes();
   }
 
   <Q, A> void handle(RequestType<Q, A> type, RequestHandler<Q, ? extends CompletionStage<A>> code) {
@@ -101,18 +107,42 @@ final class Responder {
     } else if (size > limits.maxBytes()) {
       refuse(call, Cause.BAD_REQUEST, tooLarge("request", size));
     } else if (!admit(call)) {
-      var text = "too many requests are waiting for handlers; at most %d (%s) and %d times %s may";
-      refuse(
-          call,
-          Cause.BUSY,
-          text.formatted(
-              limits.maxOpen(),
-              outcomes.setting("maxOpen"),
-              WAITING_BYTES_FACTOR,
-              outcomes.setting("maxBytes")));
+      refuseAsBusy(call);
     } else {
-      workers.execute(question.type(), () -> run(handler, call));
+      start(handler, call);
     }
+  }
+
+  private void start(Handler<?, ?> handler, Call call) {
+    workers.execute(call.question.type(), () -> run(handler, call));
+  }
+
+  /**
+   * Lets a call wait until its asker has taken its earlier answers. Meanwhile it gives up its place
+   * among the calls, so that a frozen asker does not make this node busy for the others.
+   */
+  private void putOff(Handler<?, ?> handler, Call call) {
+    release(call);
+    Runnable resume =
+        () -> {
+          add(call);
+          start(handler, call);
+        };
+    if (!outbox.putOff(call.asker, call.question.body().length, call.deadline, resume)) {
+      refuseAsBusy(call);
+    }
+  }
+
+  private void refuseAsBusy(Call call) {
+    var text = "too many requests are waiting for handlers; at most %d (%s) and %d times %s may";
+    refuse(
+        call,
+        Cause.BUSY,
+        text.formatted(
+            limits.maxOpen(),
+            outcomes.setting("maxOpen"),
+            WAITING_BYTES_FACTOR,
+            outcomes.setting("maxBytes")));
   }
 
   private String tooLarge(String what, int size) {
@@ -122,12 +152,16 @@ final class Responder {
 
   private synchronized boolean admit(Call call) {
     int size = call.question.body().length;
-    if (calls.size() >= limits.maxOpen()
-        || bytes + size > (long) WAITING_BYTES_FACTOR * limits.maxBytes()) {
+    if (calls.size() >= limits.maxOpen() || bytes + size > maxWaitingBytes(limits)) {
       return false;
     }
-    bytes += size;
-    return calls.add(call);
+    add(call);
+    return true;
+  }
+
+  private synchronized void add(Call call) {
+    calls.add(call);
+    bytes += call.question.body().length;
   }
 
   private synchronized void release(Call call) {
@@ -135,6 +169,11 @@ final class Responder {
   }
 
   private <Q, A> void run(Handler<Q, A> handler, Call call) {
+    if (outbox.isBehind(call.asker)) {
+      putOff(handler, call);
+      return;
+    }
+    outbox.startNextCall(call.asker);
     if (channel.nanoTime() > call.deadline) {
       var text = "no handler was free before the asker's time ran out; raise %s from %d";
       refuse(call, Cause.BUSY, text.formatted(outcomes.setting("handlers"), limits.handlers()));
@@ -210,7 +249,7 @@ final class Responder {
   private void reply(Call call, RequestMessage message) {
     release(call);
     try {
-      channel.send(call.asker, message.encode());
+      outbox.reply(call.asker, message.encode(), call.deadline);
     } catch (IllegalStateException e) {
       // This node has stopped in the meantime. The requester will record the answer as missing.
     }

@@ -11,6 +11,8 @@
  *   <li><i>question</i>: the message that carries a request.
  *   <li><i>open request</i>: a request of this node that has not been completed yet.
  *   <li><i>call</i>: a received request that has not been answered yet.
+ *   <li><i>probe</i>: a question without a type, whose failure confirms the messages before it.
+ *   <li><i>lane</i>: what waits in the {@code Outbox} for one member.
  *   <li><i>worker</i>: a channel that is used only to run tasks.
  *   <li><i>turn</i>: one execution of a task on a worker.
  * </ul>
