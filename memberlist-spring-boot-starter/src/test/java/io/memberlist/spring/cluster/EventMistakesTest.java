@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
@@ -23,7 +22,6 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 
 /** Mistakes that would otherwise pass without a word. */
@@ -103,53 +101,6 @@ class EventMistakesTest {
             line -> assertThat(line).contains(Accessors.class.getName(), "Accessors.id"),
             line -> assertThat(line).contains(Constructors.class.getName(), "Jackson fails"),
             line -> assertThat(line).contains(Nested.class.getName(), "Accessors.id"));
-  }
-
-  public static class Service {
-    public String getToken() {
-      return "token";
-    }
-  }
-
-  @ClusterEvent("classic")
-  @SuppressWarnings("serial")
-  public static class Classic extends ApplicationEvent {
-    public Classic(Object source) {
-      super(source);
-    }
-  }
-
-  @ClusterEvent("discreet")
-  @JsonIgnoreProperties("source")
-  @SuppressWarnings("serial")
-  public static class Discreet extends ApplicationEvent {
-    public Discreet(Object source) {
-      super(source);
-    }
-  }
-
-  @Test
-  void anEventThatSendsABeanAsItsSourceIsNamedOnce(CapturedOutput output) {
-    runner
-        .withBean(Service.class)
-        .withBean("greeting", String.class, () -> "hello")
-        .run(
-            context -> {
-              var publisher = context.getBean(ClusterEventPublisher.class);
-              var service = context.getBean(Service.class);
-              publisher.publish(new Classic("tea"));
-              publisher.publish(new Classic(new Plain("data")));
-              publisher.publish(new Discreet(service));
-              assertThat(lines(output, "as its source")).isEmpty();
-
-              publisher.publish(new Classic(service));
-              publisher.publish(new Classic(service));
-            });
-
-    assertThat(lines(output, "as its source"))
-        .singleElement()
-        .asString()
-        .contains("WARN", Classic.class.getName(), Service.class.getName());
   }
 
   @Test

@@ -173,8 +173,11 @@ class ServicesTest {
         .run(
             context -> {
               var writer = writer(context);
-              writer.write(event, EventMessage.ALL); // the first of a type takes another path
-              var bytes = writer.write(event, EventMessage.ALL).encode();
+              writer.write(
+                  event,
+                  EventMessage.ALL,
+                  Integer.MAX_VALUE); // the first of a type takes another path
+              var bytes = writer.write(event, EventMessage.ALL, Integer.MAX_VALUE).encode();
               messages.add(bytes);
             });
     return messages;

@@ -1,6 +1,5 @@
 package io.memberlist.cluster.internal.request;
 
-import java.util.concurrent.TimeUnit;
 import static io.memberlist.cluster.internal.request.OpenRequest.UNKNOWN;
 
 import io.memberlist.Memberlist;
@@ -8,6 +7,7 @@ import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.Owners;
+import io.memberlist.cluster.internal.codec.TooLargeException;
 import io.memberlist.cluster.request.Answer;
 import io.memberlist.cluster.request.Answer.Failure;
 import io.memberlist.cluster.request.Answer.Missing;
@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,14 +122,14 @@ final class Asker {
   }
 
   private <Q> byte[] write(RequestType<Q, ?> type, Q question) {
-    var body = type.request().writer().apply(question);
-    if (body.length > limits.maxBytes()) {
+    try {
+      return TooLargeException.check(type.request().writer().apply(question), limits.maxBytes());
+    } catch (TooLargeException e) {
       var text = "request '%s' has %d bytes; send less, or raise %s from %d bytes";
       var setting = outcomes.setting("maxBytes");
       throw new IllegalArgumentException(
-          refuse(text.formatted(type.name(), body.length, setting, limits.maxBytes())));
+          refuse(text.formatted(type.name(), e.bytes(), setting, limits.maxBytes())));
     }
-    return body;
   }
 
   private void send(OpenRequest<?> request, byte[] body, Duration timeLeft) {

@@ -1,6 +1,7 @@
 package io.memberlist.cluster.internal.request;
 
 import io.memberlist.channel.Channel;
+import io.memberlist.cluster.internal.codec.UnreadableException;
 import io.memberlist.cluster.request.Answer;
 import io.memberlist.cluster.request.Answer.Failure;
 import io.memberlist.cluster.request.Answer.Missing;
@@ -92,7 +93,8 @@ final class OpenRequest<A> {
       var bytes = ((Answer.Value<byte[]>) answer).value();
       return new Answer.Value<>(answer.member(), type.answer().reader().apply(bytes));
     } catch (RuntimeException | Error e) {
-      return new Failure<>(answer.member(), Failure.Cause.BAD_ANSWER, "unreadable answer: " + e);
+      var text = "unreadable answer: " + UnreadableException.of(e).getMessage();
+      return new Failure<>(answer.member(), Failure.Cause.BAD_ANSWER, text);
     }
   }
 }

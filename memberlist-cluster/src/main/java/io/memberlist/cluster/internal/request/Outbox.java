@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>A member may have a sixteenth of the backlog unconfirmed, and all live members together
  *       half of it. So a frozen member holds up nobody else.
- *   <li>A member confirms by answering a <i>probe</i>, which is a question without a type. A channel
- *       keeps the order, so that member then has all earlier messages.
+ *   <li>A member confirms by answering a <i>probe</i>, which is a question without a type. A
+ *       channel keeps the order, so that member then has all earlier messages.
  *   <li>A question also waits while its member has as many unanswered bytes of this node as it
  *       admits.
  *   <li>While answers wait for a member, no further handler starts for it.

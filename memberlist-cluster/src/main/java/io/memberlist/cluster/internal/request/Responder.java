@@ -2,6 +2,8 @@ package io.memberlist.cluster.internal.request;
 
 import io.memberlist.Memberlist;
 import io.memberlist.channel.Channel;
+import io.memberlist.cluster.internal.codec.TooLargeException;
+import io.memberlist.cluster.internal.codec.UnreadableException;
 import io.memberlist.cluster.internal.request.RequestMessage.Failure;
 import io.memberlist.cluster.internal.request.RequestMessage.Question;
 import io.memberlist.cluster.request.Answer.Failure.Cause;
@@ -70,7 +72,8 @@ final class Responder {
 
   volatile RequestTracing tracing = RequestTracing.NONE;
 
-  Responder(Memberlist node, Channel channel, RequestLimits limits, Outcomes outcomes, Outbox outbox) {
+  Responder(
+      Memberlist node, Channel channel, RequestLimits limits, Outcomes outcomes, Outbox outbox) {
     this.outbox = outbox;
     this.channel = channel;
     this.limits = limits;
@@ -145,7 +148,7 @@ final class Responder {
             outcomes.setting("maxBytes")));
   }
 
-  private String tooLarge(String what, int size) {
+  private String tooLarge(String what, long size) {
     return "the %s has %d bytes; send less, or raise %s from %d bytes where it is handled"
         .formatted(what, size, outcomes.setting("maxBytes"), limits.maxBytes());
   }
@@ -183,7 +186,7 @@ final class Responder {
     try {
       request = handler.type.request().reader().apply(call.question.body());
     } catch (RuntimeException | Error e) {
-      failed(call, Cause.BAD_REQUEST, e);
+      failed(call, Cause.BAD_REQUEST, UnreadableException.of(e));
       return;
     }
     outcomes.count(Counter.HANDLED);
@@ -215,12 +218,10 @@ final class Responder {
 
   private <A> void answer(RequestType<?, A> type, Call call, A value) {
     try {
-      var body = type.answer().writer().apply(value);
-      if (body.length > limits.maxBytes()) {
-        refuse(call, Cause.BAD_ANSWER, tooLarge("answer", body.length));
-      } else {
-        reply(call, new RequestMessage.Value(call.question.id(), body));
-      }
+      var body = TooLargeException.check(type.answer().writer().apply(value), limits.maxBytes());
+      reply(call, new RequestMessage.Value(call.question.id(), body));
+    } catch (TooLargeException e) {
+      refuse(call, Cause.BAD_ANSWER, tooLarge("answer", e.bytes()));
     } catch (RuntimeException | Error e) {
       failed(call, Cause.BAD_ANSWER, e);
     }

@@ -3,11 +3,11 @@ package io.memberlist.spring.autoconfigure.cluster;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
-import io.memberlist.spring.cluster.JacksonClusterEventCodec;
-import io.memberlist.spring.cluster.JsonClusterEventCodec;
 import io.memberlist.spring.internal.boot3.Jackson2Mapping;
 import io.memberlist.spring.internal.bus.BusCodec;
 import io.memberlist.spring.internal.bus.MemberlistBusBridge;
+import io.memberlist.spring.internal.codec.JsonClusterEventCodec;
+import io.memberlist.spring.internal.json.Jackson3Mapping;
 import io.memberlist.spring.internal.relay.LossMeters;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringBootVersion;
@@ -65,10 +65,8 @@ public final class MemberlistBusAutoConfiguration {
     }
     var json =
         SpringBootVersion.getVersion().startsWith("3.")
-            ? new JsonClusterEventCodec(
-                standard -> Jackson2Mapping.ofApplication(context, standard),
-                Jackson2Mapping::standard)
-            : JacksonClusterEventCodec.ofApplication(context);
+            ? new JsonClusterEventCodec(Jackson2Mapping::standard, context)
+            : new JsonClusterEventCodec(Jackson3Mapping::standard, context);
     var codec = new BusCodec(json, context.getBean(CONVERTER, MessageConverter.class));
     var destination = context.getBean(BusProperties.class).getDestination();
     return new MemberlistBusBridge(node, destination, codec, consumer, matcher);

@@ -53,7 +53,9 @@ public final class NodeRequests implements NodeUser, AutoCloseable {
     node = MockedNodes.orStandIn(memberlist);
     this.limits = limits;
     payloads =
-        new Payloads(context.getBeanProvider(ClusterEventCodec.class).orderedStream().toList());
+        new Payloads(
+            context.getBeanProvider(ClusterEventCodec.class).orderedStream().toList(),
+            limits.maxBytes());
     configuredName = ApplicationInstances.nameIn(environment);
     this.owners = owners;
     requests = Requests.open(node, limits, settings);

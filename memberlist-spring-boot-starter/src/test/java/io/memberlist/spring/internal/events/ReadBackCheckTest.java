@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
@@ -85,7 +86,11 @@ class ReadBackCheckTest {
   @ClusterEvent("tree")
   record Tree(JsonNode tree) {}
 
-  static Stream<Arguments> changed() {
+  public static class Cat extends Animal {
+    public int lives = 9;
+  }
+
+  static Stream<Arguments> refused() {
     var loose = new Loose(1L);
     var none = new Object[0];
     return Stream.of(
@@ -93,20 +98,43 @@ class ReadBackCheckTest {
         arguments(new Loose(0L), "Integer instead of Long in Loose.key"),
         arguments(new Loose(new UUID(1, 2)), "String instead of UUID in Loose.key"),
         arguments(new Loose(Instant.EPOCH), "instead of Instant in Loose.key"),
+        arguments(new Generic<>(DayOfWeek.MONDAY), "String instead of DayOfWeek in Generic.id"),
+        arguments(new Partial(1L, "secret"), "Integer instead of Long in Partial.key"),
+        arguments(new Adopted(new Cat()), "Animal instead of Cat in Adopted.animal"),
+        arguments(
+            new Nesting(List.of(new Loose("a"), loose), Optional.empty(), none, Set.of()),
+            "Long in Loose.key"),
+        arguments(new Nesting(List.of(), Optional.of(loose), none, Set.of()), "Long in Loose.key"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("refused")
+  void aValueThatIsCertainToChangeIsRefused(Object event, String text) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> publish(event))
+        .withMessageContaining(text)
+        .withMessageContaining("declare the field with the class");
+  }
+
+  @Test
+  void itIsRefusedAfterAnyNumberOfSoundEvents() {
+    var events =
+        Stream.concat(Stream.generate(() -> new Loose("a")).limit(40), Stream.of(new Loose(1L)));
+
+    assertThatIllegalArgumentException().isThrownBy(() -> publish(events.toArray()));
+  }
+
+  static Stream<Arguments> changed() {
+    var none = new Object[0];
+    return Stream.of(
         arguments(new Loose(new Circle(1)), "LinkedHashMap instead of Circle in Loose.key"),
         arguments(new Loose(Set.of("a")), "a List instead of a Set in Loose.key"),
         arguments(new Loose(List.of("a", 1L)), "Integer instead of Long in Loose.key"),
-        arguments(new Generic<>(DayOfWeek.MONDAY), "String instead of DayOfWeek in Generic.id"),
-        arguments(new Partial(1L, "secret"), "Integer instead of Long in Partial.key"),
         arguments(new Adopted(new Dog()), "Animal instead of Dog in Adopted.animal"),
         arguments(
             new Mapped(Map.of("sku", "a", "price", new BigDecimal("19.90"))),
             "Double instead of BigDecimal in Mapped.values"),
         arguments(new Mapped(Map.of(1L, "a", 2L, "b")), "String instead of Long in Mapped.values"),
-        arguments(
-            new Nesting(List.of(new Loose("a"), loose), Optional.empty(), none, Set.of()),
-            "Long in Loose.key"),
-        arguments(new Nesting(List.of(), Optional.of(loose), none, Set.of()), "Long in Loose.key"),
         arguments(
             new Nesting(List.of(), Optional.empty(), new Object[] {"a", 1L}, Set.of()),
             "Long in Nesting.array"),

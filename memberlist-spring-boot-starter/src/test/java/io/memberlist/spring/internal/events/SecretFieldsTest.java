@@ -21,9 +21,7 @@ import io.memberlist.test.VirtualCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.event.EventListener;
@@ -32,12 +30,7 @@ import org.springframework.test.util.ReflectionTestUtils;
 /** Checks what the manual says about keeping a field from the other members. */
 class SecretFieldsTest {
 
-  record Account(String password, @JsonIgnore String pin) {
-    @Override
-    public String toString() {
-      return "***";
-    }
-  }
+  record Account(String name, String password, @JsonIgnore String pin) {}
 
   @JsonIgnoreProperties("password")
   interface WithoutPassword {}
@@ -52,7 +45,7 @@ class SecretFieldsTest {
   record Lookup() implements Question<Opened> {}
 
   /** The other member's classes have every field, so they show whatever has travelled. */
-  record Seen(String password, String pin) {}
+  record Seen(String name, String password, String pin) {}
 
   @ClusterEvent("account-opened")
   record SeenOpened(Seen account) {}
@@ -63,7 +56,7 @@ class SecretFieldsTest {
   @ClusterRequest("account-lookup")
   record SeenLookup() implements Question<SeenOpened> {}
 
-  private static final Account ACCOUNT = new Account("secret", "1234");
+  private static final Account ACCOUNT = new Account("ada", "secret", "1234");
 
   static class Owner {
     @ClusterRequestHandler
@@ -88,16 +81,10 @@ class SecretFieldsTest {
 
   private final VirtualCluster cluster = VirtualCluster.of(1).nodes(1).started();
 
-  static Stream<Object> mappers() {
-    return Stream.of(
-        Mappers.withMixIn(Account.class, WithoutPassword.class),
-        Mappers.withSerializer(Account.class));
-  }
-
-  @ParameterizedTest
-  @MethodSource("mappers")
+  @Test
   @SuppressWarnings("unchecked")
-  void onlyAnAnnotationInTheClassHidesAFieldOfAnEventAQuestionOrAnAnswer(Object mapper) {
+  void aMixInOrAnAnnotationHidesAFieldOfAnEventAQuestionAndAnAnswer() {
+    var mapper = Mappers.withMixIn(Account.class, WithoutPassword.class);
     String ownForm = ReflectionTestUtils.invokeMethod(mapper, "writeValueAsString", ACCOUNT);
     assertThat(ownForm).doesNotContain("secret");
     var owner =
@@ -121,7 +108,7 @@ class SecretFieldsTest {
                           .ask(cluster.node("owner").memberlist().localNode(), new SeenLookup());
                   cluster.advance(Duration.ofSeconds(2));
 
-                  var travelled = new Seen("secret", null);
+                  var travelled = new Seen("ada", null, null);
                   assertThat(checked).isCompleted();
                   assertThat(b.getBean(Other.class).seen).containsExactly(travelled, travelled);
                   assertThat(answer)

@@ -98,7 +98,7 @@ class NodesInPayloadsTest {
           codec.set(context.getBean(ClusterEventCodec.class));
           var unused = codec.get().write(""); // takes the mapper from the open context
         });
-    return new Payloads(List.of(codec.get())).typeOf(WhoWasSeen.class).answer();
+    return new Payloads(List.of(codec.get()), 10_000).typeOf(WhoWasSeen.class).answer();
   }
 
   @SuppressWarnings("unchecked")
@@ -175,9 +175,9 @@ class NodesInPayloadsTest {
   }
 
   @Test
-  void withoutANodeSuchAnApplicationStillSendsTheCommonForm() {
+  void aSerializerWithoutADeserializerKeepsItsBytesBecauseItMayHideSomething() {
     assertThat(write(answersWith(Mappers.withSerializer(Seen.class)), new Seen(null)))
-        .isEqualTo(COMMON + "{\"lastNode\":null}");
+        .isEqualTo(OWN + "\"Seen[lastNode=null]\"");
   }
 
   @JsonIncludeProperties("since")

@@ -21,7 +21,8 @@ class ReleasedBytesTest {
   @ClusterRequest("stock")
   record Stock(String item, int least) implements Question<List<Long>> {}
 
-  private final RequestType<Object, Object> type = new Payloads(List.of()).typeOf(Stock.class);
+  private final RequestType<Object, Object> type =
+      new Payloads(List.of(), 1000).typeOf(Stock.class);
 
   @Test
   void aRequest() {

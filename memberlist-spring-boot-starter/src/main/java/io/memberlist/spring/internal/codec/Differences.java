@@ -1,8 +1,12 @@
-package io.memberlist.spring.internal.events;
+package io.memberlist.spring.internal.codec;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.memberlist.spring.cluster.RecordClusterEventCodec;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.TypeVariable;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -21,10 +25,10 @@ import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Compares an event with its deserialized copy, and finds the fields that come back empty or with a
- * value of another class. Other differences, such as in time zones, are normal.
+ * Compares a value with its deserialized copy, and finds the fields that come back empty or with a
+ * value of another class.
  *
- * <p>The comparison must not change the event. So fields hidden from Jackson are not read, and the
+ * <p>The comparison must not change the value. So fields hidden from Jackson are not read, and the
  * application's {@code equals} and {@code hashCode} methods are not called.
  */
 final class Differences {
@@ -32,7 +36,7 @@ final class Differences {
   private static final int MAX_DEPTH = 8;
 
   /**
-   * A position in the event.
+   * A position in the value.
    *
    * @param field the field that holds the value, directly or in a collection
    * @param mayOmit whether an enclosing class leaves out fields on purpose
@@ -43,14 +47,42 @@ final class Differences {
     }
   }
 
+  /**
+   * A field that is compared.
+   *
+   * @param open whether it is declared as {@code Object} or a type variable
+   * @param plain whether its type leaves no room for a value of another class
+   */
+  private record Slot(
+      Field field, String name, ResolvableType declared, boolean open, boolean plain) {}
+
+  /** The fields of a class, cached because reading annotations is slow. */
+  private record Shape(List<Slot> slots, boolean omitsOnPurpose) {}
+
+  private static final ClassValue<Shape> SHAPES =
+      new ClassValue<>() {
+        @Override
+        protected Shape computeValue(Class<?> type) {
+          return new Shape(slotsOf(type), omitsOnPurpose(type));
+        }
+      };
+
   final Set<String> lost = new TreeSet<>();
   final Set<String> changed = new TreeSet<>();
-  private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
-  private final Map<Class<?>, Boolean> omitting = new HashMap<>();
-  private final Map<Class<?>, HiddenFields> hiding = new HashMap<>();
 
-  void find(Object event, Object copy) {
-    compare(event, copy, new Place("the event", ResolvableType.NONE, 0, false));
+  /** The plain values in open fields that change their class, and the subclasses that lose data. */
+  final Set<String> certain = new TreeSet<>();
+
+  private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final boolean thorough;
+
+  /** Unless {@code thorough}, the comparison skips the fields that can hold nothing certain. */
+  Differences(boolean thorough) {
+    this.thorough = thorough;
+  }
+
+  void find(Object value, Object copy) {
+    compare(value, copy, new Place("the value", ResolvableType.NONE, 0, false));
   }
 
   private void compare(@Nullable Object sent, @Nullable Object copy, Place at) {
@@ -76,6 +108,9 @@ final class Differences {
       compare(one.orElse(null), copied.orElse(null), at.inside(at.declared.getGeneric()));
     } else if (sent.getClass() != copy.getClass()) {
       compareClasses(sent, copy, at);
+      if (copy.getClass().isInstance(sent) && hasDataBeyond(sent, copy.getClass())) {
+        certain.add(describe(sent, copy, at.field));
+      }
     } else if (!isOfPlatform(sent.getClass()) && visited.add(copy)) {
       compareFields(sent, copy, at);
     }
@@ -130,34 +165,74 @@ final class Differences {
             || (sent instanceof Iterable && copy instanceof Iterable)
             || (sent instanceof Map && copy instanceof Map);
     if (!alike) {
-      changed.add(
-          "%s instead of %s in %s"
-              .formatted(
-                  copy.getClass().getSimpleName(), sent.getClass().getSimpleName(), at.field));
+      changed.add(describe(sent, copy, at.field));
     }
   }
 
+  private static String describe(Object sent, Object copy, String field) {
+    return "%s instead of %s in %s"
+        .formatted(copy.getClass().getSimpleName(), sent.getClass().getSimpleName(), field);
+  }
+
+  /** Returns whether the value shows a filled field that its base class lacks. */
+  private static boolean hasDataBeyond(Object value, Class<?> base) {
+    return !isOfPlatform(value.getClass())
+        && SHAPES.get(value.getClass()).slots.stream()
+            .map(Slot::field)
+            .filter(field -> !field.getDeclaringClass().isAssignableFrom(base) && isShown(field))
+            .map(field -> ReflectionUtils.getField(field, value))
+            .anyMatch(data -> mayBeLazy(data) || !isEmpty(data));
+  }
+
+  private static boolean isShown(Field field) {
+    var property = BeanUtils.getPropertyDescriptor(field.getDeclaringClass(), field.getName());
+    return Modifier.isPublic(field.getModifiers())
+        || field.isAnnotationPresent(JsonProperty.class)
+        || (property != null && property.getReadMethod() != null);
+  }
+
   private void compareFields(Object sent, Object copy, Place at) {
-    boolean mayOmit =
-        at.mayOmit || omitting.computeIfAbsent(sent.getClass(), Differences::omitsOnPurpose);
-    var hidden = hiding.computeIfAbsent(sent.getClass(), HiddenFields::new);
+    var shape = SHAPES.get(sent.getClass());
+    boolean mayOmit = at.mayOmit || shape.omitsOnPurpose;
+    for (var slot : shape.slots) {
+      if (slot.plain && !thorough) {
+        continue;
+      }
+      var value = ReflectionUtils.getField(slot.field, sent);
+      var arrived = ReflectionUtils.getField(slot.field, copy);
+      if (isEmpty(arrived) && mayBeLazy(value)) {
+        continue;
+      }
+      if (slot.open && value != null && arrived != null && changesClass(value, arrived)) {
+        certain.add(describe(value, arrived, slot.name));
+      } else if (!isEmpty(arrived) || isEmpty(value)) {
+        compare(value, arrived, new Place(slot.name, slot.declared, at.depth + 1, mayOmit));
+      } else if (!mayOmit) {
+        lost.add(slot.name);
+      }
+    }
+  }
+
+  private static boolean changesClass(Object value, Object arrived) {
+    return isSimple(value) && value.getClass() != arrived.getClass() && !arrived.equals(value);
+  }
+
+  private static List<Slot> slotsOf(Class<?> type) {
+    var hidden = new HiddenFields(type);
+    var records = new RecordClusterEventCodec();
+    var slots = new ArrayList<Slot>();
     ReflectionUtils.doWithFields(
-        sent.getClass(),
+        type,
         field -> {
           var name = field.getDeclaringClass().getSimpleName() + "." + field.getName();
-          var value = field.get(sent);
-          var arrived = field.get(copy);
-          if (isEmpty(arrived) && mayBeLazy(value)) {
-            return;
-          }
-          if (!isEmpty(arrived) || isEmpty(value)) {
-            var declared = ResolvableType.forField(field, sent.getClass());
-            compare(value, arrived, new Place(name, declared, at.depth + 1, mayOmit));
-          } else if (!mayOmit) {
-            lost.add(name);
-          }
+          var declared = ResolvableType.forField(field, type);
+          boolean open =
+              field.getType() == Object.class || field.getGenericType() instanceof TypeVariable;
+          slots.add(
+              new Slot(field, name, declared, open, !open && records.supportsValue(declared)));
         },
         field -> holdsData(field) && !hidden.contains(field));
+    return List.copyOf(slots);
   }
 
   /**
@@ -182,7 +257,10 @@ final class Differences {
   }
 
   private static boolean isOfPlatform(Class<?> type) {
-    return type.getName().startsWith("java.") || HeardTypes.isOfSpring(type);
+    var name = type.getName();
+    return name.startsWith("java.")
+        || (name.startsWith("org.springframework.")
+            && !name.startsWith("org.springframework.samples."));
   }
 
   /** Returns whether Jackson annotations on the class suggest that it omits fields on purpose. */

@@ -1,4 +1,4 @@
-package io.memberlist.spring.internal.events;
+package io.memberlist.spring.internal.codec;
 
 import static org.springframework.core.annotation.MergedAnnotations.SearchStrategy.TYPE_HIERARCHY;
 

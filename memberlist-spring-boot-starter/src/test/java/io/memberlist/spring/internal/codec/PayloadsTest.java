@@ -1,0 +1,201 @@
+package io.memberlist.spring.internal.codec;
+
+import static io.memberlist.spring.internal.codec.Application.MAX_BYTES;
+import static io.memberlist.spring.internal.codec.Application.SNAKE_CASE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.memberlist.cluster.internal.codec.TooLargeException;
+import io.memberlist.cluster.internal.codec.UnreadableException;
+import io.memberlist.spring.test.Mappers;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ApplicationEvent;
+
+/** What is in the bytes of an event, request or answer, and what a failure shows of them. */
+@Tag("boot")
+class PayloadsTest {
+
+  private static final String SECRET = "swordfish";
+  private static final Application USUAL = Application.with();
+  private static final Application SNAKE = Application.with(SNAKE_CASE);
+  private static final Application BARE = Application.withoutJackson();
+
+  private static String text(Payload payload) {
+    return new String(payload.body(), UTF_8);
+  }
+
+  record Card(String number) {
+    @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+    Card {}
+
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static Card of(String number) {
+      return new Card(number);
+    }
+
+    @Override
+    public String toString() {
+      return "****";
+    }
+  }
+
+  record Paid(String orderId, Card card) {}
+
+  @Test
+  void aMaskIsAppliedInTheFormThatAllRead() {
+    var masking = Application.withMapper(Mappers.withSerializer(Card.class));
+    var paid = new Paid("7", new Card(SECRET));
+    var masked = new Paid("7", new Card("****"));
+
+    assertThat(text(masking.write(paid))).contains("{\"number\":\"****\"}");
+    assertThat(SNAKE.read(masking.write(paid), Paid.class)).isEqualTo(masked);
+    var list = masking.listWriter(Paid.class).write(List.of(paid), MAX_BYTES);
+    assertThat(BARE.readList(list, Paid.class)).isEqualTo(List.of(masked));
+  }
+
+  record Login(String name, String password) {
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  @Test
+  void aMaskThatCannotBeReadBackIsSentAsTheApplicationWritesIt() {
+    var masking = Application.withMapper(Mappers.withSerializer(Login.class));
+    var login = new Login("ada", SECRET);
+
+    assertThat(text(masking.write(login))).isEqualTo("\"ada\"");
+    assertThat(text(masking.listWriter(Login.class).write(List.of(login), MAX_BYTES)))
+        .isEqualTo("[\"ada\"]");
+  }
+
+  @JsonIgnoreProperties("password_hash")
+  record Account(String fullName, String passwordHash) {}
+
+  @Test
+  void aNameThatOnlyTheNamingStrategyMakesIsHidden() {
+    var payload = SNAKE.write(new Account("ada", SECRET));
+
+    assertThat(text(payload)).doesNotContain(SECRET);
+    assertThat(USUAL.read(payload, Account.class)).isEqualTo(new Account("ada", null));
+  }
+
+  record Rate(BigDecimal value) {}
+
+  @Test
+  void aSerializerOfNumbersChangesNothing() {
+    var formatting = Application.withMapper(Mappers.withSerializer(BigDecimal.class));
+
+    assertThat(text(formatting.write(new Rate(new BigDecimal("1.08765")))))
+        .isEqualTo("{\"value\":1.08765}");
+  }
+
+  record Changed(Object value, Map<String, Object> fields) {}
+
+  @Test
+  void aDecimalInAnOpenFieldIsADoubleUnlessThatRoundsIt() {
+    var amount = new BigDecimal("1234567890123456.78");
+    var changed = new Changed(amount, Map.of("price", amount, "share", 0.1));
+
+    assertThat(USUAL.read(SNAKE.write(changed), Changed.class)).isEqualTo(changed);
+  }
+
+  @SuppressWarnings("serial")
+  public static class Classic extends ApplicationEvent {
+    @JsonCreator
+    public Classic(@JsonProperty("source") Object source) {
+      super(source);
+    }
+  }
+
+  @SuppressWarnings("serial")
+  public static class Declaring extends ApplicationEvent {
+    @JsonCreator
+    public Declaring(@JsonProperty("source") Rate source) {
+      super(source);
+    }
+  }
+
+  @Test
+  void theSourceOfAnEventTravelsOnlyIfItIsItsData() {
+    var rate = new Rate(BigDecimal.TEN);
+    for (var from : List.of(USUAL, SNAKE)) {
+      var fromABean = from.write(new Classic(new Login("ada", SECRET)));
+
+      assertThat(text(fromABean)).doesNotContain(SECRET);
+      assertThat(USUAL.read(fromABean, Classic.class).getSource()).isEqualTo("cluster");
+      assertThat(USUAL.read(from.write(new Classic("tea")), Classic.class).getSource())
+          .isEqualTo("tea");
+      assertThat(USUAL.read(from.write(new Declaring(rate)), Declaring.class).getSource())
+          .isEqualTo(rate);
+    }
+  }
+
+  record Counted(String longText) {
+    static final AtomicInteger READS = new AtomicInteger();
+
+    @Override
+    public String longText() {
+      READS.incrementAndGet();
+      return longText;
+    }
+  }
+
+  @Test
+  void aValueFarAboveTheLimitIsWrittenOnce() {
+    for (var from : List.of(USUAL, SNAKE, BARE)) {
+      Counted.READS.set(0);
+
+      assertThatThrownBy(() -> from.writer(Counted.class).write(new Counted("x".repeat(1000)), 100))
+          .isInstanceOfSatisfying(
+              TooLargeException.class, e -> assertThat(e.bytes()).isGreaterThan(1000));
+
+      assertThat(Counted.READS).hasValue(1);
+    }
+  }
+
+  @Test
+  void aNamingStrategyCostsNeitherBytesNorASecondWrite() {
+    var writer = SNAKE.writer(Counted.class);
+    for (int i = 0; i < 20; i++) {
+      writer.write(new Counted("warm"), MAX_BYTES);
+    }
+    Counted.READS.set(0);
+
+    assertThat(text(writer.write(new Counted("a"), MAX_BYTES))).isEqualTo("{\"longText\":\"a\"}");
+    assertThat(Counted.READS).hasValue(1);
+  }
+
+  record Texts(String name, Map<String, String> byKey) {}
+
+  record Strict(String name, Map<String, Integer> byKey) {
+    Strict {
+      if (name.equals(SECRET)) {
+        throw new IllegalArgumentException("not a name: " + name);
+      }
+    }
+  }
+
+  @Test
+  void aFailureToReadShowsNeitherAKeyNorAConstructorsMessage() {
+    for (var each : List.of(USUAL, BARE)) {
+      for (var sent :
+          List.of(new Texts(SECRET, Map.of()), new Texts("a", Map.of(SECRET, SECRET)))) {
+        assertThatThrownBy(() -> each.read(each.write(sent), Strict.class))
+            .isInstanceOf(UnreadableException.class)
+            .hasMessageNotContaining(SECRET)
+            .hasNoCause();
+      }
+    }
+  }
+}

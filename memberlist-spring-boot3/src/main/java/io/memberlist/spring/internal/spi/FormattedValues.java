@@ -1,0 +1,45 @@
+package io.memberlist.spring.internal.spi;
+
+import java.math.BigDecimal;
+import java.time.ZoneId;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalAmount;
+import java.util.Calendar;
+import java.util.Date;
+import java.util.List;
+import org.springframework.util.ClassUtils;
+
+/** Numbers, times and enums. An application's serializers format these, and do not hide them. */
+public final class FormattedValues {
+
+  private static final List<Class<?>> KINDS =
+      List.of(
+          Number.class,
+          TemporalAccessor.class,
+          TemporalAmount.class,
+          ZoneId.class,
+          Date.class,
+          Calendar.class);
+
+  private FormattedValues() {}
+
+  public static boolean include(Class<?> type) {
+    var boxed = ClassUtils.resolvePrimitiveIfNecessary(type);
+    boolean ofJdk = boxed.getName().startsWith("java.") || boxed.getName().startsWith("sun.");
+    return Enum.class.isAssignableFrom(type)
+        || (ofJdk && KINDS.stream().anyMatch(kind -> kind.isAssignableFrom(boxed)));
+  }
+
+  /** Reads a decimal for a field that declares no class: a Double, unless that would round it. */
+  public static Number decimal(String text) {
+    double near = Double.parseDouble(text);
+    if (Double.toString(near).equals(text)) {
+      return near;
+    }
+    var exact = new BigDecimal(text);
+    if (Double.isFinite(near) && BigDecimal.valueOf(near).compareTo(exact) == 0) {
+      return near;
+    }
+    return exact;
+  }
+}
