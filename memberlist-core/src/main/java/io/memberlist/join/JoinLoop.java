@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,14 +25,7 @@ final class JoinLoop implements Runnable {
   /** How often a pause checks whether another member has joined this node. */
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  private static final Duration URGENT_PAUSE = Duration.ofSeconds(3);
-
-  record Settings(
-      Backoff backoff,
-      long maxRetries,
-      int minSeeds,
-      @Nullable Duration timeout,
-      BooleanSupplier urgent) {}
+  record Settings(Backoff backoff, long maxRetries, int minSeeds, @Nullable Duration timeout) {}
 
   /** The passing of time, which tests replace. */
   interface Clock {
@@ -187,7 +179,6 @@ final class JoinLoop implements Runnable {
       return null;
     }
     var pause = settings.backoff.pauseAfter(attempt, ThreadLocalRandom.current());
-    pause = settings.urgent.getAsBoolean() ? min(pause, URGENT_PAUSE) : pause;
     var remaining = remaining();
     if (remaining == null || settings.timeout == null) {
       return pause;
@@ -205,8 +196,7 @@ final class JoinLoop implements Runnable {
     long left = pause.toNanos();
     while (left > 0 && !cancelled && !hasJoined()) {
       clock.sleep(Math.min(left, POLL_NANOS));
-      var allowed = settings.urgent.getAsBoolean() ? min(pause, URGENT_PAUSE) : pause;
-      left = start + allowed.toNanos() - clock.nanoTime();
+      left = start + pause.toNanos() - clock.nanoTime();
     }
   }
 }

@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +98,6 @@ public final class RetryingJoin implements AutoCloseable {
     private long maxRetries = Long.MAX_VALUE;
     private int minSeeds = 1;
     private @Nullable Duration timeout;
-    private BooleanSupplier urgent = () -> false;
     private @Nullable JoinListener listener;
     private ThreadFactory threads = this::daemonThread;
 
@@ -111,16 +109,6 @@ public final class RetryingJoin implements AutoCloseable {
     /** Sets the pauses between attempts. The default is {@link Backoff#DEFAULT}. */
     public Builder backoff(Backoff backoff) {
       this.backoff = Objects.requireNonNull(backoff, "backoff");
-      return this;
-    }
-
-    /**
-     * Keeps the pauses to 3 s at most while something is waiting for the join.
-     *
-     * @param condition is asked several times a second, and must not block
-     */
-    public Builder urgentWhile(BooleanSupplier condition) {
-      urgent = Objects.requireNonNull(condition, "condition");
       return this;
     }
 
@@ -171,7 +159,7 @@ public final class RetryingJoin implements AutoCloseable {
 
     JoinLoop loop(JoinLoop.Clock clock) {
       var told = listener == null ? new LoggingJoinListener(clock) : listener;
-      var settings = new JoinLoop.Settings(backoff, maxRetries, minSeeds, timeout, urgent);
+      var settings = new JoinLoop.Settings(backoff, maxRetries, minSeeds, timeout);
       return new JoinLoop(memberlist, seeds, settings, told, clock);
     }
 

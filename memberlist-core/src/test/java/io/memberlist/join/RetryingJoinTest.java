@@ -153,14 +153,6 @@ class RetryingJoinTest {
   }
 
   @Test
-  void pausesStayShortWhileSomethingWaitsForTheJoinEvenIfThatBeginsDuringOne() {
-    run(join -> join.maxRetries(7).urgentWhile(() -> nanos >= 12e9 && nanos < 17e9));
-
-    assertThat(attemptMillis)
-        .containsExactly(0L, 1000L, 3000L, 7000L, 12_000L, 15_000L, 18_000L, 48_000L);
-  }
-
-  @Test
   void pausesDoubleUpToTheLimitUntilTheRetriesRunOut() {
     var loop = run(join -> join.maxRetries(7));
 

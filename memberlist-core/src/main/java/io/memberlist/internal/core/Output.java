@@ -57,6 +57,9 @@ public interface Output {
    */
   void startRejoin(long streamId, @Nullable NodeAddress lost, String lostName);
 
+  /** Joins the peer if it lists this node as a member. */
+  default void rejoinIfListedBy(NodeAddress peer) {}
+
   /** Starts a stream ping; {@link Protocol#onStreamEnded} follows. */
   void startStreamPing(long streamId, NodeAddress peer, String peerName, Ping ping, long deadline);
 

@@ -50,6 +50,9 @@ final class Rejoin {
   /** Grows to twice the peak member count: the small side of a partition must know all others. */
   private int maxLost = 64;
 
+  /** Limits {@link #pingedByStranger}, because a monitor may ping a lone node for ever. */
+  private int inquiriesLeft = 5;
+
   private int sweepsLeft;
   private int sweeps;
   private int lastAckedSweep;
@@ -157,17 +160,35 @@ final class Rejoin {
    * restarted before the others gave it up, so they have no reason to search for it.
    */
   void accused(String name, NodeAddress source) {
-    boolean knowsNobody = context.table.size() == 1 && lost.isEmpty();
-    if (enabled
-        && knowsNobody
-        && context.isLocal(name)
-        && !context.left
-        && !joiningAccuser
-        && context.hooks.addressAllowed(source)) {
+    if (mayBeTakenForPredecessor(name, source)) {
       joiningAccuser = true;
       long id = context.acks.registerStream((result, end) -> joiningAccuser = false);
       context.output.startRejoin(id, source, "");
     }
+  }
+
+  /**
+   * Asks the sender of a ping whether it lists this node, if this node knows nobody. After a quick
+   * restart the members go on probing it, and none of them misses it or accuses it.
+   */
+  void pingedByStranger(Ping ping, NodeAddress source) {
+    if (inquiriesLeft > 0
+        && !context.isLocal(ping.sourceNode())
+        && mayBeTakenForPredecessor(ping.node(), source)) {
+      inquiriesLeft--;
+      context.output.rejoinIfListedBy(source);
+    }
+  }
+
+  /** Whether a message to the name may come from a cluster that this node has yet to find. */
+  private boolean mayBeTakenForPredecessor(String name, NodeAddress source) {
+    return enabled
+        && context.table.size() == 1
+        && lost.isEmpty()
+        && context.isLocal(name)
+        && !context.left
+        && !joiningAccuser
+        && context.hooks.addressAllowed(source);
   }
 
   /** Whether the member has been dead for so long that it gets no more gossip. */

@@ -108,6 +108,7 @@ public final class Joiner {
 
     private CompletableFuture<JoinResult> start(Collection<String> entries) {
       if (entries.isEmpty()) {
+        localNode.rejoiner.seedSearch.onJoinFailed();
         return CompletableFuture.completedFuture(new JoinResult(0, 0, List.of()));
       }
       seeds.add(entries);
@@ -118,6 +119,9 @@ public final class Joiner {
               (last, failure) -> {
                 if (failure == null) {
                   report(last);
+                  if (last.others() == 0 && !last.failures().isEmpty()) {
+                    localNode.rejoiner.seedSearch.onJoinFailed();
+                  }
                 }
               });
     }

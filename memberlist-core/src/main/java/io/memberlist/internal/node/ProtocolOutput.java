@@ -82,6 +82,13 @@ final class ProtocolOutput implements Output {
   }
 
   @Override
+  public void rejoinIfListedBy(NodeAddress peer) {
+    var to = Addresses.target(peer, "");
+    var unused =
+        Async.call(() -> Async.runOnWorker(runtime, () -> localNode.rejoiner.rejoinIfListedBy(to)));
+  }
+
+  @Override
   public void startStreamPing(
       long streamId, NodeAddress peer, String peerName, Ping ping, long deadline) {
     var to = Addresses.target(peer, peerName);

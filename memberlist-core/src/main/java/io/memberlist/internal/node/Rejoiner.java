@@ -6,7 +6,9 @@ import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.net.CurrentSeeds;
 import io.memberlist.internal.net.FormerMember;
+import io.memberlist.internal.table.PushPullChecks;
 import io.memberlist.internal.table.PushPullChecks.StateComparison;
+import io.memberlist.internal.wire.PushNodeState;
 import io.memberlist.transport.Address;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -42,12 +44,18 @@ final class Rejoiner {
    * @param addresses those that are neither this node's nor an alive member's, in random order
    * @param formerMembers those of the addresses that no configured seed stands for
    * @param allResolved whether there were seeds, and each had an address
+   * @param anyMember whether a seed, and not just a former member, is this node or an alive member
    */
-  record MissingSeeds(List<Address> addresses, Set<Address> formerMembers, boolean allResolved) {}
+  record MissingSeeds(
+      List<Address> addresses,
+      Set<Address> formerMembers,
+      boolean allResolved,
+      boolean anyMember) {}
 
   private final LocalNode localNode;
   private final NodeRuntime runtime;
-  private final SeedSearch seedSearch;
+  final SeedSearch seedSearch;
+  private volatile List<String> lastSupplied = List.of();
 
   Rejoiner(LocalNode localNode) {
     this.localNode = localNode;
@@ -74,6 +82,9 @@ final class Rejoiner {
   /** Runs a regular round, with a lost member if one is given. Blocks while seeds are resolved. */
   CompletableFuture<?> rejoin(@Nullable Address lost) {
     var missing = findMissing(seeds(), ADDRESSES_PER_ROUND);
+    if (missing.anyMember) {
+      seedSearch.onFindable();
+    }
     var addresses = new LinkedHashSet<>(missing.addresses);
     var unverified = new HashSet<>(missing.formerMembers);
     if (lost != null && isMissing(lost) && addresses.add(lost)) {
@@ -85,6 +96,26 @@ final class Rejoiner {
             unverified.contains(to)
                 ? localNode.nameCheck.verify(to).thenCompose(ack -> localNode.client.join(to))
                 : localNode.client.join(to));
+  }
+
+  /** Joins a peer if it takes this node for a member. Any other learns nothing of this node. */
+  CompletableFuture<?> rejoinIfListedBy(Address peer) {
+    return localNode
+        .client
+        .fetch(peer)
+        .thenCompose(
+            state ->
+                joinAll(
+                    state.nodes().stream().anyMatch(this::isThisMember) ? List.of(peer) : List.of(),
+                    localNode.client::join));
+  }
+
+  private boolean isThisMember(PushNodeState record) {
+    var state = PushPullChecks.state(record);
+    return record.name().equals(localNode.config().name())
+        && state != null
+        && !state.deadOrLeft()
+        && localNode.isLocalAddress(Addresses.target(record.address(), ""));
   }
 
   /**
@@ -129,20 +160,24 @@ final class Rejoiner {
    * the application supplies now. May block.
    */
   Set<String> seeds() {
-    var all = new LinkedHashSet<>(localNode.seeds.all());
     var supplier = localNode.config().rejoinSeeds();
-    var supplied = new ArrayList<String>();
     if (supplier != null) {
       try {
-        supplied.addAll(supplier.get());
+        lastSupplied = new ArrayList<>(supplier.get());
       } catch (Throwable e) {
         log(Level.WARN, "The source of rejoin seeds failed: " + e);
       }
     }
-    if (supplier instanceof CurrentSeeds current) {
+    return lastSeeds();
+  }
+
+  /** Like {@link #seeds}, but with the application's last answer instead of a new one. */
+  Set<String> lastSeeds() {
+    var all = new LinkedHashSet<>(localNode.seeds.all());
+    if (localNode.config().rejoinSeeds() instanceof CurrentSeeds current) {
       all.removeIf(current.withdrawn()); // The address may belong to another cluster by now.
     }
-    all.addAll(supplied);
+    all.addAll(lastSupplied);
     return all;
   }
 
@@ -155,6 +190,7 @@ final class Rejoiner {
     var found = new LinkedHashSet<Address>();
     var configured = new HashSet<Address>();
     int resolved = 0;
+    boolean anyMember = false;
     for (var seed : shuffled(seeds)) {
       if (found.size() >= maxAddresses || runtime.nanoTime() - deadline > 0) {
         break;
@@ -165,11 +201,12 @@ final class Rejoiner {
       found.addAll(missing);
       if (!FormerMember.isMarked(seed)) {
         configured.addAll(missing);
+        anyMember |= missing.size() < addresses.size();
       }
     }
     var addresses = found.stream().limit(maxAddresses).toList();
     found.removeAll(configured);
-    return new MissingSeeds(addresses, found, resolved > 0 && resolved == seeds.size());
+    return new MissingSeeds(addresses, found, resolved > 0 && resolved == seeds.size(), anyMember);
   }
 
   private boolean isMissing(Address address) {

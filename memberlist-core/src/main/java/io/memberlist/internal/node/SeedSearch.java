@@ -17,22 +17,31 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Looks for missing seeds every second, for two minutes after a member has departed, that is, left,
- * failed or come under suspicion. A seed that is restarted often knows no address but its own, so
- * it cannot find the cluster by itself.
+ * Looks for missing seeds every second. A seed that starts often knows no address but its own, so
+ * it cannot find the cluster by itself, and would take work that other members have.
  *
- * <p>Any departure starts the search, because a seed's host name may already have stopped resolving
- * to the member. The search ends at once if all seeds turn out to be alive members.
+ * <p>The search runs for two minutes after a member has departed, that is, left, failed or come
+ * under suspicion, unless all seeds turn out to be alive members. Any departure counts, because a
+ * seed's host name may already have stopped resolving to the member.
+ *
+ * <p>Beyond that time, and after a failed join, it runs for as long as no seed leads to this
+ * cluster. Since that may be for ever, it then reuses the last seeds and does not ask their source.
+ * Only a node that has just started, and has had no seed from its source, asks it every 3 s.
  */
 final class SeedSearch {
 
   private static final long PERIOD_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** A seed that returns at the very end of the two minutes still gets a round. */
-  private static final long DURATION_NANOS = Duration.ofMinutes(2).toNanos() + 2 * PERIOD_NANOS;
+  private static final long RECENT_NANOS = Duration.ofMinutes(2).toNanos() + 2 * PERIOD_NANOS;
 
   /** Rounds do not wait for each other, so this time-out limits how many overlap. */
   private static final long PING_TIMEOUT_NANOS = 2 * PERIOD_NANOS;
+
+  /** For this long a node that knows nobody holds its work back, by default. */
+  private static final long STARTING_NANOS = Duration.ofMinutes(1).toNanos();
+
+  private static final int ROUNDS_PER_QUESTION = 3;
 
   private static final int ADDRESSES_PER_ROUND = 10;
 
@@ -51,15 +60,22 @@ final class SeedSearch {
   private final NodeRuntime runtime;
   private final Rejoiner rejoiner;
 
-  /** The members that have departed within the search's duration, by name. */
+  /** The members that have departed recently, by name. */
   private final Map<String, Departure> departures = new HashMap<>();
 
   /**
-   * The addresses that lead to a known member or to a node that refuses this one, as a load
-   * balancer's may. They are only pinged, until a missed ack shows that the node there has stopped.
+   * The addresses at which a push/pull has nothing more to offer. They are only pinged, until a
+   * missed ack shows that the node there has stopped. The value is true if the address leads to a
+   * known member or to a node that refuses this one, as a load balancer's may, and false if a
+   * member that has left still answers there.
    */
-  private final Set<Address> settled = ConcurrentHashMap.newKeySet();
+  private final Map<Address, Boolean> settled = new ConcurrentHashMap<>();
 
+  /** Whether a node that starts may be unable to find this cluster through the seeds. */
+  private boolean hidden;
+
+  private final long startedAt;
+  private int rounds;
   private boolean scheduled;
   private boolean resolving;
 
@@ -67,6 +83,7 @@ final class SeedSearch {
     this.localNode = localNode;
     this.rejoiner = rejoiner;
     runtime = localNode.runtime;
+    startedAt = runtime.nanoTime();
   }
 
   synchronized void onDeparture(Node node) {
@@ -76,6 +93,23 @@ final class SeedSearch {
       return;
     }
     departures.put(node.name(), new Departure(node.address(), runtime.nanoTime()));
+    search();
+  }
+
+  /** Starts the search after a join that had no seeds, or reached no other node through them. */
+  synchronized void onJoinFailed() {
+    if (localNode.config().rejoin().enabled()) {
+      search();
+    }
+  }
+
+  /** Notes that a seed leads to this cluster, or that there is none to look for. */
+  synchronized void onFindable() {
+    hidden = false;
+  }
+
+  private synchronized void search() {
+    hidden = true;
     if (!scheduled) {
       scheduleTick();
     }
@@ -93,8 +127,8 @@ final class SeedSearch {
   private synchronized void tick() {
     scheduled = false;
     long now = runtime.nanoTime();
-    departures.values().removeIf(departure -> now - departure.nanos > DURATION_NANOS);
-    if (departures.isEmpty()) {
+    departures.values().removeIf(departure -> now - departure.nanos > RECENT_NANOS);
+    if (departures.isEmpty() && !hidden) {
       settled.clear();
       return;
     }
@@ -103,12 +137,22 @@ final class SeedSearch {
       return;
     }
     resolving = true;
+    boolean askSource =
+        !departures.isEmpty() || (++rounds % ROUNDS_PER_QUESTION == 0 && awaitsSource());
     try {
-      runtime.execute(this::round);
+      runtime.execute(() -> round(askSource));
     } catch (RejectedExecutionException | OutOfMemoryError e) {
       resolving = false;
       runtime.logs().pushPull().log(Level.DEBUG, "No thread to search for seeds: " + e);
     }
+  }
+
+  /** Whether this node is starting and knows nobody, because its source has given no seed yet. */
+  private boolean awaitsSource() {
+    return localNode.config().rejoinSeeds() != null
+        && runtime.nanoTime() - startedAt < STARTING_NANOS
+        && localNode.runner.view().numMembers() == 1
+        && rejoiner.lastSeeds().isEmpty();
   }
 
   private boolean isSearcher() {
@@ -127,11 +171,12 @@ final class SeedSearch {
         || runtime.random().nextInt(view.numMembers() - FIXED_SEARCHERS) < RANDOM_SEARCHERS;
   }
 
-  private void round() {
+  private void round(boolean askSource) {
     long start = runtime.nanoTime();
+    Set<String> seeds;
     Rejoiner.MissingSeeds missing;
     try {
-      var seeds = rejoiner.seeds();
+      seeds = askSource ? rejoiner.seeds() : rejoiner.lastSeeds();
       seeds.removeIf(FormerMember::isMarked);
       missing = rejoiner.findMissing(seeds, ADDRESSES_PER_ROUND);
     } finally {
@@ -140,6 +185,13 @@ final class SeedSearch {
     boolean alone = localNode.runner.view().numMembers() == 1;
     if (missing.allResolved() && missing.addresses().isEmpty() && !alone) {
       forgetDeparturesBefore(start);
+    }
+    if ((seeds.isEmpty() && !awaitsSource())
+        || missing.anyMember()
+        || missing.addresses().stream().anyMatch(seed -> settled.getOrDefault(seed, false))) {
+      onFindable();
+    } else {
+      search();
     }
     var unused = rejoiner.joinAll(missing.addresses(), this::visit);
   }
@@ -159,32 +211,37 @@ final class SeedSearch {
         .pingAnyNode(seed, PING_TIMEOUT_NANOS)
         .whenComplete(
             (ack, failure) -> {
-              if (failure != null) {
+              if (failure != null && isRefusal(Async.unwrap(failure))) {
+                settled.put(seed, true);
+              } else if (failure != null) {
                 settled.remove(seed);
               }
             })
         .thenCompose(
             ack ->
-                settled.contains(seed) && !hasDeparted(seed)
+                settled.containsKey(seed) && !hasDeparted(seed)
                     ? CompletableFuture.completedFuture(UNCHANGED)
                     : join(seed));
   }
 
   private CompletableFuture<StateComparison> join(Address seed) {
+    boolean departed = hasDeparted(seed);
     return localNode
         .client
         .join(seed)
         .whenComplete(
             (outcome, failure) -> {
               if (failure == null ? !outcome.membersDiffer() : isRefusal(Async.unwrap(failure))) {
-                settled.add(seed);
+                settled.put(seed, !departed);
               }
             });
   }
 
+  /** A stream that is just closed is no refusal: a proxy does that while its seed is down. */
   private static boolean isRefusal(Throwable e) {
     return e instanceof StreamFailedException failure
-        && !(failure.apiException() instanceof TransportException);
+        && (!(failure.apiException() instanceof TransportException)
+            || failure.wasAnsweredUnreadably());
   }
 
   /** A member that has left still answers, and it may restart between two pings. */

@@ -80,6 +80,11 @@ public final class StreamFailedException extends RuntimeException {
     return reason.equals(CLOSED);
   }
 
+  /** Returns whether the peer has answered, but in another key or another protocol. */
+  boolean wasAnsweredUnreadably() {
+    return !wasClosedByPeer() && apiException.getCause() instanceof MalformedMessageException;
+  }
+
   /**
    * Translates the failure of a stream. An unknown exception, which a delegate has thrown, is
    * returned as it is.

@@ -1,12 +1,18 @@
 package io.memberlist.simulator.behaviour;
 
+import java.util.function.Supplier;
+import io.memberlist.VetoException;
+import io.memberlist.AliveDelegate;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.Keyring;
 import io.memberlist.NodeState;
 import io.memberlist.internal.wire.NodeAddress;
+import io.memberlist.internal.wire.Ping;
+import io.memberlist.metrics.Metric;
 import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.network.NetworkObserver;
 import io.memberlist.simulator.network.StreamFailure;
@@ -76,9 +82,14 @@ class SeedRestartTest {
     "12, LEAVE, 5",
     "12, KILL, 40",
     "12, POWER_OFF, 3",
-    "12, POWER_OFF, 119"
+    "12, POWER_OFF, 119",
+    "2, LEAVE, 130",
+    "3, KILL, 600",
+    "12, POWER_OFF, 600",
+    "2, POWER_OFF, 0",
+    "3, POWER_OFF, 0"
   })
-  void aSeedThatReturnsWithinTwoMinutesIsFoundInTwoSeconds(int size, Ending ending, int seconds) {
+  void aSeedThatReturnsIsFoundInTwoSeconds(int size, Ending ending, int seconds) {
     for (int run = 1; run <= 3; run++) {
       var cluster = cluster(run, size);
       var seed = end(cluster, ending);
@@ -107,21 +118,23 @@ class SeedRestartTest {
     cluster.awaitConverged(FOUND);
   }
 
-  @Test
-  void aSeedMayGoOnAnsweringLongAfterItHasLeft() {
+  @ParameterizedTest
+  @CsvSource({"70, 0", "600, 2"})
+  void aSeedMayGoOnAnsweringLongAfterItHasLeft(int answering, int away) {
     var cluster = cluster(1, 2);
     var seed = cluster.node(0);
     seed.leave();
-    cluster.run(ofSeconds(70).plus(ofMillis(500)));
+    cluster.run(ofSeconds(answering).plus(ofMillis(500)));
 
     seed.kill();
+    cluster.run(ofSeconds(away));
     seed.start();
 
     assertFound(cluster, seed);
   }
 
   @Test
-  void aFewMembersSearchAndAfterTwoMinutesOnlyTheRegularRoundsRemain() {
+  void aFewMembersSearchAndStopOnceTheSeedIsBack() {
     var cluster = cluster(1, 30);
     var seed = end(cluster, Ending.LEAVE);
     var dials = new AtomicInteger();
@@ -135,10 +148,119 @@ class SeedRestartTest {
 
     cluster.run(ofMinutes(2));
     assertThat(dials.get()).as("about 4 a second, and 4 rounds of 29").isBetween(480, 720);
-    cluster.run(ofSeconds(5));
     dials.set(0);
     cluster.run(ofMinutes(2));
-    assertThat(dials.get()).as("3 to 5 rounds of 29").isBetween(87, 145);
+    assertThat(dials.get()).isBetween(480, 720);
+
+    seed.start();
+    cluster.run(ofMinutes(1));
+    long streams = seed.count(Metric.TCP_ACCEPT);
+    cluster.run(ofMinutes(2));
+    assertThat(seed.count(Metric.TCP_ACCEPT) - streams).isLessThan(40);
+  }
+
+  @Test
+  void aSeedThatStartsLateIsFoundInTwoSeconds() {
+    var cluster = SimCluster.of(1).nodes(3).improved().off();
+    var seed = cluster.node(0);
+    for (var early : cluster.nodes().subList(1, 3)) {
+      early.start();
+      early.join(seed);
+    }
+    cluster.run(ofMinutes(5));
+
+    seed.start();
+
+    assertFound(cluster, seed);
+  }
+
+  @Test
+  void aSeedThatIsGoneForGoodCostsItsSourceOnlyTheRegularRounds() {
+    var calls = new AtomicInteger();
+    var cluster = SimCluster.of(1).nodes(2).improved().off();
+    var seeds = List.of(cluster.node(0).address().toString());
+    cluster
+        .node(1)
+        .reconfigure(
+            config ->
+                config.rejoinSeeds(
+                    () -> {
+                      calls.incrementAndGet();
+                      return seeds;
+                    }));
+    cluster.startAll();
+    cluster.node(0).join(cluster.node(1));
+    cluster.awaitConverged(FOUND);
+    var seed = end(cluster, Ending.LEAVE);
+    cluster.run(ofSeconds(125));
+
+    calls.set(0);
+    cluster.run(ofMinutes(10));
+
+    assertThat(calls.get()).isBetween(18, 23);
+    seed.start();
+    assertFound(cluster, seed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"35, 4", "50, 4", "300, 35"})
+  void aNodeThatStartsWhileItsSourceFailsJoinsSoonAfterItAnswers(int failing, int found) {
+    var cluster = SimCluster.of(1).nodes(2).improved().off();
+    var calls = new AtomicInteger();
+    Supplier<List<String>> source =
+        () -> {
+          calls.incrementAndGet();
+          if (cluster.clock().now() < ofSeconds(failing).toNanos()) {
+            throw new IllegalStateException("the registry is down");
+          }
+          return List.of(cluster.node(0).address().toString());
+        };
+    cluster.node(1).reconfigure(config -> config.rejoinSeeds(source::get));
+    cluster.startAll();
+
+    cluster.node(1).join();
+    cluster.run(ofSeconds(failing));
+
+    cluster.awaitConverged(ofSeconds(found));
+    assertThat(calls.get()).as("20 in the first minute, and the regular rounds").isLessThan(34);
+  }
+
+  @Test
+  void aSeedWithAnotherKeyIsNotSearchedFor() {
+    var cluster = SimCluster.of(1).nodes(2).improved().off();
+    var seed = cluster.node(0);
+    seed.reconfigure(config -> config.keyring(Keyring.of(new byte[16])));
+    cluster.node(1).reconfigure(config -> config.keyring(Keyring.of(new byte[32])));
+    cluster.startAll();
+
+    cluster.node(1).join(seed);
+    cluster.run(ofMinutes(5));
+
+    assertThat(seed.count(Metric.TCP_ACCEPT)).as("about 10 regular rounds").isLessThan(40);
+  }
+
+  @Test
+  void aLoneNodeDoesNotJoinAStrangerThatOnlyPingsIt() {
+    var cluster = SimCluster.of(1).nodes(2).improved().off();
+    var lone = cluster.node(0);
+    var stranger = cluster.node(1);
+    // Like a monitor, it takes no notice of the rumour that comes with an ack.
+    AliveDelegate onlyItself =
+        node -> {
+          if (!node.name().equals(stranger.name())) {
+            throw new VetoException("no member");
+          }
+        };
+    stranger.reconfigure(config -> config.alive(onlyItself));
+    cluster.startAll();
+
+    for (int i = 1; i <= 20; i++) {
+      lone.learn(new Ping(i, lone.name(), stranger.address(), stranger.name()), stranger);
+      cluster.run(ofSeconds(1));
+    }
+
+    assertThat(cluster.nodes()).allMatch(node -> node.state().size() == 1);
+    assertThat(stranger.count(Metric.TCP_ACCEPT)).isEqualTo(5);
   }
 
   @Test

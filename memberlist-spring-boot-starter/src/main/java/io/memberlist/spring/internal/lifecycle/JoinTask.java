@@ -123,11 +123,6 @@ public final class JoinTask implements JoinListener {
             .maxRetries(maxRetries)
             .minSeeds(minSeeds)
             .threads(threads);
-    // Retry faster while jobs wait for the join, but only if retries are unlimited: a limited
-    // number would run out sooner than the user planned.
-    if (maxRetries == Long.MAX_VALUE) {
-      builder.urgentWhile(board::isAwaited);
-    }
     if (properties.isFailFast()) {
       builder.timeout(properties.getTimeout());
     }
