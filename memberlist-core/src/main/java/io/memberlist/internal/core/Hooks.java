@@ -23,6 +23,12 @@ public interface Hooks {
   /** Whether the allow list, if there is one, has the address. */
   boolean addressAllowed(NodeAddress address);
 
+  /**
+   * Whether the address leads to this node, although it may not be the one that is announced. It
+   * may ask the operating system, so it is only for conflicts.
+   */
+  boolean isOwnAddress(NodeAddress address);
+
   /** Returns the application's broadcasts for one packet, without their type byte. */
   List<byte[]> userBroadcasts(int overhead, int limit);
 

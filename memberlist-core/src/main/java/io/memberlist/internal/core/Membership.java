@@ -153,6 +153,9 @@ final class Membership {
       return;
     }
     boolean moved = !record.info().address().equals(message.address());
+    if (moved && local && context.hooks.isOwnAddress(message.address())) {
+      return; // this node's own announcement, from before it chose another of its networks
+    }
     if (moved && !filter.addressAllowed(message)) {
       return;
     }

@@ -63,7 +63,10 @@ final class NameConflictCheck {
     for (var node : remote.nodes()) {
       var state = PushPullChecks.state(node);
       if (context.isLocal(node.name()) && state != null && !state.deadOrLeft()) {
-        return node.address().sameEndpoint(context.localAddress) ? null : node;
+        var at = node.address();
+        return at.sameEndpoint(context.localAddress) || context.hooks.isOwnAddress(at)
+            ? null
+            : node;
       }
     }
     return null;

@@ -125,6 +125,11 @@ final class GuardedHooks implements Hooks {
   }
 
   @Override
+  public boolean isOwnAddress(NodeAddress address) {
+    return address.usable() && localNode.isLocalAddress(Addresses.target(address, ""));
+  }
+
+  @Override
   public boolean addressAllowed(NodeAddress address) {
     return allowed.allows(address.ip());
   }

@@ -23,6 +23,9 @@ final class FakeHooks implements Hooks {
   /** Waiting application broadcasts; handed out as far as they fit. */
   final List<byte[]> broadcasts = new ArrayList<>();
 
+  /** The addresses that lead to the node, besides the one that it announces. */
+  final List<NodeAddress> ownAddresses = new ArrayList<>();
+
   byte @Nullable [] ackPayload;
   int layerOverhead;
   boolean seeds = true;
@@ -42,6 +45,11 @@ final class FakeHooks implements Hooks {
   @Override
   public boolean hasAliveDelegate() {
     return aliveDelegate != null;
+  }
+
+  @Override
+  public boolean isOwnAddress(NodeAddress address) {
+    return ownAddresses.contains(address);
   }
 
   @Override

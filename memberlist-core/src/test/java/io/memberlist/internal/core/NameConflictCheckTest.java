@@ -77,6 +77,16 @@ class NameConflictCheckTest {
   }
 
   @Test
+  void itsOwnRecordFromAnotherOfItsNetworksIsNoConflict() {
+    node.hooks.ownAddresses.add(addressOf("elsewhere"));
+
+    joins(OTHER_ME);
+
+    assertThat(endings).containsExactly("joined");
+    assertThat(node.output.takeEvents()).isEmpty();
+  }
+
+  @Test
   void theDeadHaveNoName() {
     joins(PEER, record("me", "elsewhere", NodeState.DEAD));
 
