@@ -17,7 +17,8 @@ public record Problem(Code code, String text, Instant since) {
     ENDED,
     /**
      * The protocol has been stalled for several seconds, for example by a blocking {@link
-     * AliveDelegate}, so other members will consider this node dead.
+     * AliveDelegate}, so other members will consider this node dead. Or the loop that sends on
+     * channels, or the timer of the election or of ownership, has not run for 30 s.
      */
     PROTOCOL_STALLED,
     /** A long-running event or message callback is holding up all later ones. */

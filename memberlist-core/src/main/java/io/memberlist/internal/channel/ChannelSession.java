@@ -1,5 +1,7 @@
 package io.memberlist.internal.channel;
 
+import java.util.stream.Stream;
+import io.memberlist.Problem;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.internal.channel.Frame.Data;
@@ -133,6 +135,27 @@ public final class ChannelSession {
   /** Returns what the handlers of the open channels are doing. */
   public List<HandlerState> handlerStates() {
     return openHandlerQueues().stream().map(HandlerQueue::state).toList();
+  }
+
+  /** Counts a self-check against the work that is due, and returns whether there is any. */
+  public boolean checkPulses() {
+    boolean anyDue = false;
+    for (var pulse : pulses()) {
+      anyDue |= pulse.check();
+    }
+    return anyDue;
+  }
+
+  /** Returns a problem for the send loop and for each recurring timer that has stopped running. */
+  public List<Problem> stalls() {
+    return pulses().stream().flatMap(pulse -> pulse.problem().stream()).toList();
+  }
+
+  private List<Pulse> pulses() {
+    return Stream.concat(
+            Stream.ofNullable(sender).map(Sender::pulse),
+            openHandlerQueues().stream().map(queue -> queue.pulse))
+        .toList();
   }
 
   /**

@@ -52,6 +52,7 @@ final class HandlerQueue {
   private record Call(Runnable action, int bytes, int messages, long queuedAt) {}
 
   final String name;
+  final Pulse pulse;
   private final ChannelHandler handler;
   private final ChannelHost host;
   private final long capacity;
@@ -77,6 +78,7 @@ final class HandlerQueue {
   private volatile boolean closed;
   private volatile boolean stopped;
   private volatile boolean overdue;
+  private volatile boolean ticking;
   private volatile @Nullable Thread worker;
 
   HandlerQueue(String name, ChannelHandler handler, ChannelHost host) {
@@ -84,6 +86,13 @@ final class HandlerQueue {
     this.handler = handler;
     this.host = host;
     capacity = host.backlogBytes() / 4;
+    pulse = new Pulse("The timer of channel " + name, host, () -> ticking && !closed);
+  }
+
+  /** Notes that the handler's recurring timer has run, and expects it to go on. */
+  void ticked() {
+    ticking = true;
+    pulse.beat();
   }
 
   /**

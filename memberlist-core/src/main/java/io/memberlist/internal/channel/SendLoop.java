@@ -21,10 +21,16 @@ final class SendLoop {
   /** The actions that other threads have queued for the loop's next pass ({@link #round}). */
   final Queue<Runnable> inputs = new ConcurrentLinkedQueue<>();
 
+  final Pulse pulse;
+
   private final ChannelHost host;
   private final LongSupplier round;
   private final AtomicBoolean running = new AtomicBoolean();
   private volatile boolean wanted;
+
+  /** Whether the latest round is under way or has failed. */
+  private volatile boolean unfinished;
+
   private volatile long timerAt = Long.MAX_VALUE;
   private @Nullable Future<?> timer;
 
@@ -34,6 +40,7 @@ final class SendLoop {
   SendLoop(ChannelHost host, LongSupplier round) {
     this.host = host;
     this.round = round;
+    pulse = new Pulse("The loop that sends on channels", host, () -> wanted || unfinished);
   }
 
   void submit(Runnable input) {
@@ -62,6 +69,7 @@ final class SendLoop {
   }
 
   private void startWorker() {
+    host.scheduleSelfCheck();
     if (!host.execute(this::runWhileWanted)) {
       host.scheduleAt(host.uptime() + RETRY_NANOS, this::startWorker);
     }
@@ -69,6 +77,7 @@ final class SendLoop {
 
   private void runWhileWanted() {
     do {
+      unfinished = true;
       wanted = false;
       Guard.run(this::runOne, this::failed);
       running.set(false);
@@ -84,6 +93,8 @@ final class SendLoop {
       timerAt = due;
       timer = host.scheduleAt(due, this::onTimer);
     }
+    pulse.beat();
+    unfinished = false;
   }
 
   private void onTimer() {
@@ -92,6 +103,7 @@ final class SendLoop {
   }
 
   void failed(Throwable e) {
+    timerAt = Long.MAX_VALUE; // The timer may never have been set.
     host.scheduleAt(host.uptime() + RETRY_NANOS, this::wake);
     host.log().log(Level.ERROR, "Unexpected error while sending on channels; trying again", e);
   }

@@ -53,6 +53,10 @@ final class Sender {
     drops = new Drops(host, destinations.local);
   }
 
+  Pulse pulse() {
+    return sendLoop.pulse;
+  }
+
   /** Accepts a message for sending, or returns false if this sender is closing or closed. */
   boolean send(String channel, Recipients to, byte[] message) {
     synchronized (this) {

@@ -1,5 +1,6 @@
 package io.memberlist.internal.driver;
 
+import java.util.ArrayList;
 import io.memberlist.Config;
 import io.memberlist.Node;
 import io.memberlist.Problem;
@@ -158,7 +159,9 @@ final class ThreadedSession implements Session {
 
   @Override
   public List<Problem> problems() {
-    return watchdog.problems(runtime.nanoTime());
+    var problems = new ArrayList<>(watchdog.problems(runtime.nanoTime()));
+    problems.addAll(localNode.problems());
+    return problems;
   }
 
   @Override
@@ -193,12 +196,13 @@ final class ThreadedSession implements Session {
 
   /** Checks the node's health, and returns whether the check has to be repeated. */
   private boolean selfCheck() {
+    boolean workIsDue = localNode.checkPulses();
     logs.members().flush();
     watchdog.pollDroppedPackets();
     watchdog.logNewProblems();
     runtime.scheduleAddressCheck();
     boolean reported = AsyncLog.tryReportShortage();
-    return !reported || !watchdog.isIdle() || runtime.addressMonitor.needsPolling();
+    return workIsDue || !reported || !watchdog.isIdle() || runtime.addressMonitor.needsPolling();
   }
 
   @Override

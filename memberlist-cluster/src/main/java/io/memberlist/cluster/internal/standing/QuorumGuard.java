@@ -1,5 +1,6 @@
 package io.memberlist.cluster.internal.standing;
 
+import io.memberlist.channel.Ticking;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.channel.Channel;
@@ -138,6 +139,7 @@ public final class QuorumGuard {
     inMajority = majority.isHeld();
     confirmed = true;
     lastTick = channel.nanoTime();
+    reportTick();
     channel.schedule(TICK, this::tick);
   }
 
@@ -191,6 +193,13 @@ public final class QuorumGuard {
     majority.tick(now);
     confirmation.tick(now);
     user.tick();
+    reportTick();
+  }
+
+  private void reportTick() {
+    if (channel instanceof Ticking watched) {
+      watched.ticked();
+    }
   }
 
   private void update() {
