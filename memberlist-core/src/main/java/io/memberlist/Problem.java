@@ -30,6 +30,11 @@ public record Problem(Code code, String text, Instant since) {
     /** Messages or cluster events have waited for their handler for more than ten seconds. */
     FALLING_BEHIND,
     /** The node has seeds but could not join any, so it acts as if it were the only instance. */
-    NOT_JOINED
+    NOT_JOINED,
+    /**
+     * The members answer this node's probes, but none has probed it for 60 probe intervals. They
+     * cannot reach its advertised address, or list another node under its name.
+     */
+    UNREACHABLE
   }
 }

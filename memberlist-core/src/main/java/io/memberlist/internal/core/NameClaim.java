@@ -1,5 +1,7 @@
 package io.memberlist.internal.core;
 
+import java.util.function.ObjLongConsumer;
+import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.NodeState;
 import io.memberlist.internal.log.LogEvent;
 import io.memberlist.internal.log.LogEvent.Level;
@@ -25,14 +27,20 @@ final class NameClaim {
    */
   private static final int ROUNDS_AFTER_RESERVATION = 6;
 
+  /** After so many rounds in a row that show a living holder of the name, it is pinged. */
+  private static final int ROUNDS_BEFORE_HOLDER_CHECK = 3;
+
   private final ProtocolContext context;
   private final Membership membership;
   private final PushPullScheduler pushPulls;
+  private final ObjLongConsumer<NodeAddress> checkHolder;
   private int rounds;
+  private int roundsWithHolder;
   private int roundsLeft;
   private boolean listed;
 
-  NameClaim(ProtocolContext context, Membership membership, PushPullScheduler pushPulls) {
+  NameClaim(ProtocolContext context, Membership membership, PushPullScheduler pushPulls, ObjLongConsumer<NodeAddress> checkHolder) {
+    this.checkHolder = checkHolder;
     this.context = context;
     this.membership = membership;
     this.pushPulls = pushPulls;
@@ -49,6 +57,11 @@ final class NameClaim {
         continue;
       }
       listed = node.address().sameEndpoint(context.localAddress);
+      if (listed || PushPullChecks.state(node) != NodeState.ALIVE) {
+        roundsWithHolder = 0;
+      } else if (roundsWithHolder >= ROUNDS_BEFORE_HOLDER_CHECK) {
+        checkHolder.accept(node.address(), now);
+      }
       if (!listed) {
         if (roundsLeft == 0) {
           log(
@@ -80,6 +93,7 @@ final class NameClaim {
       return;
     }
     rounds++;
+    roundsWithHolder++;
     if (--roundsLeft > 0) {
       context.timers.schedule(now + INTERVAL_NANOS, this::round);
     }

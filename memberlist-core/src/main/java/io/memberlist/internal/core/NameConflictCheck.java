@@ -46,16 +46,40 @@ final class NameConflictCheck {
       RemoteState remote, boolean initiator, Consumer<@Nullable NodeAddress> callback, long now) {
     var holder = context.knowsOthers() ? null : findNameHolder(remote);
     if (holder == null) {
-      membership.merge(remote, now);
-      claim.onMerged(remote, now);
-      callback.accept(null);
+      merge(remote, callback, now);
     } else if (isPeer(holder, remote)) {
       membership.onNameTaken(holder, initiator, now);
       callback.accept(holder.address());
     } else {
       membership.ignoreGossip();
-      new HolderCheck(remote, holder, initiator, callback).begin(now);
+      Verdict verdict =
+          (alive, then) -> {
+            if (alive) {
+              membership.onNameTaken(holder, initiator, then);
+              callback.accept(holder.address());
+            } else {
+              merge(remote, callback, then);
+            }
+          };
+      new HolderCheck(holder.address(), verdict).begin(now);
     }
+  }
+
+  private void merge(RemoteState remote, Consumer<@Nullable NodeAddress> callback, long now) {
+    membership.merge(remote, now);
+    claim.onMerged(remote, now);
+    callback.accept(null);
+  }
+
+  /** Pings a holder that the members go on listing, since it may have been slow at the join. */
+  void checkAgain(NodeAddress holder, long now) {
+    Verdict verdict =
+        (alive, then) -> {
+          if (alive && !context.left) {
+            context.output.nameTaken(holder);
+          }
+        };
+    new HolderCheck(holder, verdict).begin(now);
   }
 
   /** Returns the record of a living node with this node's name at another address, or null. */
@@ -96,24 +120,21 @@ final class NameConflictCheck {
     }
   }
 
+  @FunctionalInterface
+  private interface Verdict {
+    void reached(boolean holderIsAlive, long now);
+  }
+
   /** Pings the holder of the name to find out whether it lives. */
   private final class HolderCheck {
-    private final RemoteState remote;
-    private final PushNodeState holder;
-    private final boolean initiator;
-    private final Consumer<@Nullable NodeAddress> callback;
+    private final NodeAddress holder;
+    private final Verdict verdict;
     private int unanswered;
     private boolean ended;
 
-    private HolderCheck(
-        RemoteState remote,
-        PushNodeState holder,
-        boolean initiator,
-        Consumer<@Nullable NodeAddress> callback) {
-      this.remote = remote;
+    private HolderCheck(NodeAddress holder, Verdict verdict) {
       this.holder = holder;
-      this.initiator = initiator;
-      this.callback = callback;
+      this.verdict = verdict;
     }
 
     private void begin(long now) {
@@ -122,7 +143,7 @@ final class NameConflictCheck {
         checksBySeqNo.put(seqNo, this);
         context.acks.await(seqNo, now + timeoutNanos, ackHandler(seqNo));
         broadcasts.sendWithoutPiggyback(
-            holder.address(), context.localName, false, context.ping(seqNo, context.localName));
+            holder, context.localName, false, context.ping(seqNo, context.localName));
       }
     }
 
@@ -150,14 +171,7 @@ final class NameConflictCheck {
         return;
       }
       ended = true;
-      if (alive) {
-        membership.onNameTaken(holder, initiator, now);
-        callback.accept(holder.address());
-      } else {
-        membership.merge(remote, now);
-        claim.onMerged(remote, now);
-        callback.accept(null);
-      }
+      verdict.reached(alive, now);
     }
   }
 }

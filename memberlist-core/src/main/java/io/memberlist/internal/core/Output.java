@@ -75,6 +75,15 @@ public interface Output {
   /** A probe got no direct ack in time. The cause may be that this node has lost its address. */
   default void ackMissed() {}
 
+  /** A regular probe has been answered, while this node is a member itself. */
+  default void probeAnswered() {}
+
+  /** A ping has arrived in a packet. */
+  default void pinged(Ping ping) {}
+
+  /** Members keep listing another node under this node's name, and that node has answered. */
+  default void nameTaken(NodeAddress holder) {}
+
   /** This node has been paused, or has been accused by members that could not reach it. */
   default void outOfTouch() {}
 

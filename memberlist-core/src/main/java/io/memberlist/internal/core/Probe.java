@@ -321,6 +321,10 @@ final class Probe implements AckHandlers.AckHandler {
     }
   }
 
+  boolean wasAnswered() {
+    return outcome != Outcome.UNANSWERED && outcome != Outcome.NOT_SENT;
+  }
+
   /** Whether the probe got no answer, and a nack from every one of at least so many helpers. */
   boolean failedWithNacks(int minHelpers) {
     return outcome == Outcome.UNANSWERED && expectedNacks >= minHelpers && nacks >= expectedNacks;

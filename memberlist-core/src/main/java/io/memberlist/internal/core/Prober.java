@@ -164,6 +164,9 @@ final class Prober {
 
   private void onProbeEnded(Probe probe, long now) {
     running = null;
+    if (probe.wasAnswered() && !context.left) {
+      context.output.probeAnswered();
+    }
     pauseLimit.afterProbe(probe, now);
     if (tickPending) {
       tickPending = false;

@@ -128,7 +128,8 @@ final class ThreadedSession implements Session {
    * Marks the session as failed. The shutdown runs on a new thread, because it waits for the others
    * and because the application may restart the node from its callback.
    */
-  private void fail(Throwable cause) {
+  @Override
+  public void fail(Throwable cause) {
     if (closing || !failure.compareAndSet(null, new Failure(cause, Instant.now()))) {
       return;
     }

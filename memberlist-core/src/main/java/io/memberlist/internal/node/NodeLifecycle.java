@@ -44,6 +44,7 @@ final class NodeLifecycle {
   private volatile Config config;
   private volatile @Nullable Session current;
   private volatile boolean stopRequested;
+  private volatile boolean failsIfDefaultNameIsTaken;
   private volatile @Nullable Failure failure;
 
   NodeLifecycle(Config config, Session.Factory sessionFactory) {
@@ -72,9 +73,16 @@ final class NodeLifecycle {
     }
   }
 
+  void failIfDefaultNameIsTaken() {
+    failsIfDefaultNameIsTaken = true;
+  }
+
   private Session openAndStartSession() {
     var session = sessionFactory.open(config, measurements, this::onSessionFailed);
     channels.attach(session.localNode().channels);
+    if (failsIfDefaultNameIsTaken && !Config.keepsName(config)) {
+      var unused = session.localNode().nameTaken.thenAccept(session::fail);
+    }
     current = session;
     startSession(session);
     return session;

@@ -1,5 +1,6 @@
 package io.memberlist.internal.node;
 
+import io.memberlist.NameTakenException;
 import io.memberlist.ProbeTrace;
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.core.Output;
@@ -198,6 +199,22 @@ final class ProtocolOutput implements Output {
   @Override
   public void ackMissed() {
     runtime.scheduleAddressCheck();
+  }
+
+  @Override
+  public void probeAnswered() {
+    localNode.reachability.onProbeAnswered();
+  }
+
+  @Override
+  public void pinged(Ping ping) {
+    localNode.reachability.onPing(ping);
+  }
+
+  @Override
+  public void nameTaken(NodeAddress holder) {
+    var address = Addresses.target(holder, "").socketAddress();
+    localNode.nameTaken.complete(new NameTakenException(localNode.config().name(), address));
   }
 
   @Override

@@ -37,6 +37,9 @@ public interface Session {
   /** Makes a {@link #start()} that is waiting for a delegate throw the given exception. */
   void abortStart(RuntimeException cause);
 
+  /** Ends the session as after a fatal error, without a leave and without blocking. */
+  void fail(Throwable cause);
+
   /** Stops the node within a few seconds, even if a delegate blocks. */
   void shutdown();
 

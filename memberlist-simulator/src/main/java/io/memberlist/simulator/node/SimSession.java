@@ -1,5 +1,6 @@
 package io.memberlist.simulator.node;
 
+import java.time.Duration;
 import io.memberlist.Problem;
 import io.memberlist.internal.node.LocalNode;
 import io.memberlist.internal.node.Session;
@@ -69,10 +70,14 @@ final class SimSession implements Session {
     return world.isLockedByCaller();
   }
 
-  /** Reports no problems, because they all concern threads, queues and sockets. */
+  @Override
+  public void fail(Throwable cause) {
+    world.clock().after(Duration.ZERO, this::shutdown);
+  }
+
   @Override
   public List<Problem> problems() {
-    return List.of();
+    return localNode().problems();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.memberlist.spring.autoconfigure;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static io.memberlist.spring.autoconfigure.Nodes.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -186,9 +188,10 @@ class RestartTest {
     }
   }
 
-  @Test
-  void healthExplainsWhatTheNodeFindsWrongWithItself() {
-    var problem = new Problem(Problem.Code.PROTOCOL_STALLED, "stalled for 7 s", Instant.EPOCH);
+  @ParameterizedTest
+  @EnumSource(names = {"PROTOCOL_STALLED", "UNREACHABLE"})
+  void healthExplainsWhatTheNodeFindsWrongWithItself(Problem.Code code) {
+    var problem = new Problem(code, "what is wrong", Instant.EPOCH);
     try (var application =
         TestApplication.startLean(
             List.of(Ailing.class), "management.endpoint.health.show-details=always")) {
