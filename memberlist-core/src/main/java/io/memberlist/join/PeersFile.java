@@ -29,8 +29,11 @@ import org.slf4j.LoggerFactory;
  * can find them without a seed. Set it as the node's event delegate, and join with {@link
  * #withSeeds}.
  *
- * <p>Members that leave are removed at once, and failed members when their record is pruned.
- * Changes are written within a second, and by {@link #close()}. A file that cannot be read or
+ * <p>Members that leave are removed at once, and failed members when their record is pruned. Those
+ * that have left since the last join of a member are kept in a second file, whose name ends in
+ * {@code .left}, so that the nodes find each other after an orderly stop of all.
+ *
+ * <p>Changes are written within a second, and by {@link #close()}. A file that cannot be read or
  * written causes a warning, never an exception. Thread-safe.
  */
 public final class PeersFile implements EventDelegate, AutoCloseable {
@@ -42,6 +45,10 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
   private final Path file;
   private final EventDelegate next;
   private final Map<String, String> lines = new TreeMap<>();
+
+  /** The lines of the members that have left since another one last joined, by name. */
+  private final Map<String, String> lastToLeave = new TreeMap<>();
+
   private List<String> formerMembers;
   private boolean dirty;
   private boolean closed;
@@ -56,6 +63,19 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
     this.file = file.toAbsolutePath();
     this.next = next;
     formerMembers = read(file);
+    if (Files.isRegularFile(file)) { // Whoever deletes the file wants all members forgotten.
+      for (var line : read(fileOfLeavers())) {
+        int slash = line.lastIndexOf('/');
+        if (slash > 0) {
+          lastToLeave.put(line.substring(0, slash), line);
+        }
+      }
+    }
+  }
+
+  /** A file of their own, because in format 1 every line is a member to wait for. */
+  private Path fileOfLeavers() {
+    return file.resolveSibling(file.getFileName() + ".left");
   }
 
   /** Reads the file, if it exists. Missing folders are created when it is first written. */
@@ -93,20 +113,27 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
    * Returns the given seeds followed by the former members, as the argument for a join. Each former
    * member is marked, so that the node joins it only if it still answers to its name: its address
    * may belong to another cluster by now. A line without a name counts as a seed.
+   *
+   * <p>The last members that left come last, with another mark. A join tries them in the
+   * background, and neither waits for them nor reports them.
    */
-  public List<String> withSeeds(Collection<String> seeds) {
+  public synchronized List<String> withSeeds(Collection<String> seeds) {
     var all = new LinkedHashSet<>(seeds);
     for (var member : formerMembers()) {
       if (!all.contains(member)) {
         all.add(FormerMember.mark(member));
       }
     }
+    lastToLeave.values().stream()
+        .filter(member -> !formerMembers.contains(member))
+        .forEach(member -> all.add(FormerMember.markLeft(member)));
     return List.copyOf(all);
   }
 
   @Override
   public void notifyJoin(Node node) {
     detectStart(node);
+    change(() -> !node.name().equals(localName) && forgetLeavers());
     put(node);
     next.notifyJoin(node);
   }
@@ -120,7 +147,7 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
   @Override
   public void notifyLeave(Node node) {
     if (node.state() == NodeState.LEFT) {
-      remove(node);
+      change(() -> moveToLeavers(node.name()));
       detectLeave(node);
     }
     next.notifyLeave(node);
@@ -188,6 +215,20 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
                 && !line.equals(lines.put(node.name(), line)));
   }
 
+  private boolean moveToLeavers(String name) {
+    var line = lines.remove(name);
+    if (line != null) {
+      lastToLeave.put(name, line);
+    }
+    return line != null;
+  }
+
+  private boolean forgetLeavers() {
+    boolean any = !lastToLeave.isEmpty();
+    lastToLeave.clear();
+    return any;
+  }
+
   private void remove(Node node) {
     change(() -> lines.remove(node.name()) != null);
   }
@@ -225,19 +266,32 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
   /** Syncing can be slow, so it holds another lock than the one that the events need. */
   private void write() {
     synchronized (writeLock) {
-      var text = takePendingText();
-      if (text != null) {
-        write(text);
+      String members;
+      String leavers;
+      synchronized (this) {
+        if (!dirty) {
+          return;
+        }
+        dirty = false;
+        members = String.join("\n", lines.values()) + "\n";
+        leavers = String.join("\n", lastToLeave.values()) + "\n";
       }
+      write(members);
+      writeLeavers(leavers);
     }
   }
 
-  private synchronized @Nullable String takePendingText() {
-    if (!dirty) {
-      return null;
+  /** A failure is no warning, since only the first file may be writable, as in a container. */
+  private void writeLeavers(String text) {
+    try {
+      if (text.isBlank()) {
+        Files.deleteIfExists(fileOfLeavers());
+      } else {
+        WholeFile.write(fileOfLeavers(), text);
+      }
+    } catch (IOException e) {
+      log.info("{} could not be written: {}", fileOfLeavers(), e.toString());
     }
-    dirty = false;
-    return String.join("\n", lines.values()) + "\n";
   }
 
   private void write(String text) {

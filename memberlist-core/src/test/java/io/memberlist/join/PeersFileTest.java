@@ -105,6 +105,69 @@ class PeersFileTest {
     }
   }
 
+  /** Leaves the files of a node that has seen the member leave. */
+  private Path afterLeaveOf(Node member) {
+    var file = folder.resolve("peers");
+    try (var peers = PeersFile.open(file)) {
+      peers.notifyJoin(node("me", 1, NodeState.ALIVE));
+      peers.notifyJoin(member);
+      var left =
+          new Node(
+              member.name(), member.addressBytes(), member.port(), new byte[0], NodeState.LEFT, 1,
+              Instant.EPOCH, Node.Versions.NONE, null);
+      peers.notifyLeave(left);
+      peers.notifyReap(left);
+    }
+    return file;
+  }
+
+  @Test
+  void aMemberThatLeftLastIsJoinedButIsNoFormerMember() {
+    try (var a = start("a");
+        var b = start("b")) {
+      var file = afterLeaveOf(b.localNode());
+      var peers = PeersFile.open(file);
+      assertThat(file).content().isBlank();
+      assertThat(peers.formerMembers()).isEmpty();
+
+      a.join(peers.withSeeds(List.of()));
+
+      await().atMost(Duration.ofMinutes(1)).until(() -> a.node("b").isPresent());
+    }
+  }
+
+  @Test
+  void aMemberThatLeftAndIsStillGoneKeepsNoNodeFromBeingTheFirst() {
+    Node gone;
+    try (var b = start("b")) {
+      gone = b.localNode();
+    }
+    var peers = PeersFile.open(afterLeaveOf(gone));
+    try (var a = start("a")) {
+      var seeds = peers.withSeeds(List.of(a.localNode().addressText()));
+
+      assertThat(a.join(seeds).failures()).isEmpty();
+      try (var join = RetryingJoin.builder(a, () -> seeds).maxRetries(0).start()) {
+        join.await();
+      }
+    }
+  }
+
+  @Test
+  void membersThatLeftAreForgottenWhenAnotherJoinsOrTheFileIsDeleted() throws IOException {
+    var file = afterLeaveOf(node("b", 2, NodeState.ALIVE));
+    try (var peers = PeersFile.open(file)) {
+      peers.notifyJoin(node("me", 1, NodeState.ALIVE));
+      assertThat(peers.withSeeds(List.of())).hasSize(1);
+      peers.notifyJoin(node("c", 3, NodeState.ALIVE));
+    }
+    assertThat(PeersFile.open(file).withSeeds(List.of())).singleElement().asString().startsWith("c/");
+
+    Files.delete(afterLeaveOf(node("b", 2, NodeState.ALIVE)));
+
+    assertThat(PeersFile.open(file).withSeeds(List.of())).isEmpty();
+  }
+
   @Test
   void seedsAndLinesWithoutANameAreNotChecked() throws IOException {
     var peers = containing("b/10.0.0.2:1\n10.0.0.3:1\ntcp://10.0.0.4:1\n");

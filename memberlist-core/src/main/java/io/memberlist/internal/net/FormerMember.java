@@ -4,12 +4,35 @@ package io.memberlist.internal.net;
  * Marks an entry among the seeds of a join as a former member, whose name has to be verified before
  * any state is exchanged. The mark travels in the text, as {@code name/former+host:port}, so that
  * it passes through every wrapper of {@code Memberlist.join}. No valid seed looks like that.
+ *
+ * <p>A member that has left in order is marked {@code name/left+host:port}. It may never return, so
+ * a join tries it in the background, and it counts nowhere as a seed.
  */
 public final class FormerMember {
 
   private static final String MARK = "former+";
 
+  private static final String LEFT = "left+";
+
   private FormerMember() {}
+
+  /** Marks {@code name/host:port} as a member that has left. */
+  public static String markLeft(String entry) {
+    int host = hostIndex(entry);
+    return entry.substring(0, host) + LEFT + entry.substring(host);
+  }
+
+  /** Returns whether the entry is marked as a member that has left. */
+  public static boolean hasLeft(String entry) {
+    int host = hostIndex(entry);
+    return host > 1 && entry.startsWith(LEFT, host);
+  }
+
+  /** Returns the {@code name/host:port} of an entry that is marked as a member that has left. */
+  public static String unmarkLeft(String marked) {
+    int host = hostIndex(marked);
+    return marked.substring(0, host) + marked.substring(host + LEFT.length());
+  }
 
   /** Marks {@code name/host:port}. An entry without a name cannot be verified, and stays a seed. */
   public static String mark(String entry) {

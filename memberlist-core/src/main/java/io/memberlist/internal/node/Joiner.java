@@ -65,7 +65,7 @@ public final class Joiner {
       Duration timeout,
       Callable<? extends CompletableFuture<?>> prepare) {
     var join = new Join(timeout);
-    join.result = Async.call(() -> prepare.call().thenCompose(ready -> join.start(entries(texts))));
+    join.result = Async.call(() -> prepare.call().thenCompose(ready -> join.start(texts)));
     return join;
   }
 
@@ -106,9 +106,14 @@ public final class Joiner {
       }
     }
 
-    private CompletableFuture<JoinResult> start(Collection<String> entries) {
+    private CompletableFuture<JoinResult> start(Collection<String> texts) {
+      var left = texts.stream().filter(FormerMember::hasLeft).toList();
+      var entries = entries(texts.stream().filter(text -> !FormerMember.hasLeft(text)).toList());
+      localNode.rejoiner.tryMembersThatLeft(left);
       if (entries.isEmpty()) {
-        localNode.rejoiner.seedSearch.onJoinFailed();
+        if (left.isEmpty()) {
+          localNode.rejoiner.seedSearch.onJoinFailed();
+        }
         return CompletableFuture.completedFuture(new JoinResult(0, 0, List.of()));
       }
       seeds.add(entries);

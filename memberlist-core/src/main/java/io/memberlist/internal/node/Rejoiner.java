@@ -1,5 +1,6 @@
 package io.memberlist.internal.node;
 
+import java.util.concurrent.Callable;
 import io.memberlist.JoinResult;
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.log.LogEvent.Level;
@@ -92,10 +93,23 @@ final class Rejoiner {
     }
     return joinAll(
         addresses,
-        to ->
-            unverified.contains(to)
-                ? localNode.nameCheck.verify(to).thenCompose(ack -> localNode.client.join(to))
-                : localNode.client.join(to));
+        to -> unverified.contains(to) ? joinByName(to) : localNode.client.join(to));
+  }
+
+  private CompletableFuture<StateComparison> joinByName(Address to) {
+    return localNode.nameCheck.verify(to).thenCompose(ack -> localNode.client.join(to));
+  }
+
+  /** Joins, in the background, those of the marked members that have started again. */
+  void tryMembersThatLeft(List<String> marked) {
+    if (!marked.isEmpty()) {
+      var entries = marked.stream().map(FormerMember::unmarkLeft).map(FormerMember::mark).toList();
+      Callable<CompletableFuture<Void>> round =
+          () ->
+              joinAll(findMissing(entries, entries.size()).addresses, this::joinByName)
+                  .thenRun(() -> {});
+      var unused = Async.call(() -> Async.runOnWorker(runtime, round));
+    }
   }
 
   /** Joins a peer if it takes this node for a member. Any other learns nothing of this node. */

@@ -1,5 +1,6 @@
 package io.memberlist.spring.autoconfigure;
 
+import java.util.List;
 import static io.memberlist.spring.autoconfigure.Nodes.address;
 import static io.memberlist.spring.autoconfigure.Nodes.await;
 import static io.memberlist.spring.autoconfigure.Nodes.runner;
@@ -54,6 +55,29 @@ class PeersFileTest {
                 await()
                     .untilAsserted(
                         () -> assertThat(context.getBean(Memberlist.class).node("b")).isPresent()));
+  }
+
+  @Test
+  void theLastToStopFindsTheOthersAgainWithoutWaitingForThem() {
+    var b = peers.start("b");
+    application()
+        .run(
+            context -> {
+              var a = context.getBean(Memberlist.class);
+              b.join(List.of(address(a)));
+              await().until(() -> a.numMembers() == 2);
+              b.leave(Duration.ofSeconds(10));
+              await().until(() -> a.numMembers() == 1);
+            });
+    var port = b.config().bindPort();
+    b.shutdown();
+    application()
+        .withPropertyValues("memberlist.join.fail-fast=true")
+        .run(context -> assertThat(context.getBean(JoinBoard.class).isSearching()).isFalse());
+
+    var again = peers.add(Memberlist.create(Nodes.config("b").bindPort(port).build()));
+
+    application().run(context -> await().until(() -> again.node("a").isPresent()));
   }
 
   @Tag("long")
