@@ -126,7 +126,11 @@ final class JoinLoop implements Runnable {
       succeed(attempt, 0);
       return null;
     }
-    var tried = entries.stream().filter(entry -> !FormerMember.hasLeft(entry)).map(FormerMember::unmark).toList();
+    var tried =
+        entries.stream()
+            .filter(entry -> !FormerMember.hasLeft(entry))
+            .map(FormerMember::unmark)
+            .toList();
     JoinResult result;
     try {
       result = join(entries);

@@ -113,8 +113,15 @@ class PeersFileTest {
       peers.notifyJoin(member);
       var left =
           new Node(
-              member.name(), member.addressBytes(), member.port(), new byte[0], NodeState.LEFT, 1,
-              Instant.EPOCH, Node.Versions.NONE, null);
+              member.name(),
+              member.addressBytes(),
+              member.port(),
+              new byte[0],
+              NodeState.LEFT,
+              1,
+              Instant.EPOCH,
+              Node.Versions.NONE,
+              null);
       peers.notifyLeave(left);
       peers.notifyReap(left);
     }
@@ -161,7 +168,10 @@ class PeersFileTest {
       assertThat(peers.withSeeds(List.of())).hasSize(1);
       peers.notifyJoin(node("c", 3, NodeState.ALIVE));
     }
-    assertThat(PeersFile.open(file).withSeeds(List.of())).singleElement().asString().startsWith("c/");
+    assertThat(PeersFile.open(file).withSeeds(List.of()))
+        .singleElement()
+        .asString()
+        .startsWith("c/");
 
     Files.delete(afterLeaveOf(node("b", 2, NodeState.ALIVE)));
 

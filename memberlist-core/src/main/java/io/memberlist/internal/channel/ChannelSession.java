@@ -1,9 +1,8 @@
 package io.memberlist.internal.channel;
 
-import java.util.stream.Stream;
-import io.memberlist.Problem;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
+import io.memberlist.Problem;
 import io.memberlist.internal.channel.Frame.Data;
 import io.memberlist.internal.channel.Frame.Forward;
 import io.memberlist.internal.channel.Frame.Receipt;
@@ -15,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

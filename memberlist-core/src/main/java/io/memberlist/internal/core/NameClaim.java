@@ -1,13 +1,13 @@
 package io.memberlist.internal.core;
 
-import java.util.function.ObjLongConsumer;
-import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.NodeState;
 import io.memberlist.internal.log.LogEvent;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.table.PushPullChecks;
+import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.RemoteState;
 import java.time.Duration;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Repeats the push/pull of a node that has joined while its name is still reserved for another
@@ -39,7 +39,11 @@ final class NameClaim {
   private int roundsLeft;
   private boolean listed;
 
-  NameClaim(ProtocolContext context, Membership membership, PushPullScheduler pushPulls, ObjLongConsumer<NodeAddress> checkHolder) {
+  NameClaim(
+      ProtocolContext context,
+      Membership membership,
+      PushPullScheduler pushPulls,
+      ObjLongConsumer<NodeAddress> checkHolder) {
     this.checkHolder = checkHolder;
     this.context = context;
     this.membership = membership;

@@ -1,6 +1,5 @@
 package io.memberlist.internal.driver;
 
-import java.util.ArrayList;
 import io.memberlist.Config;
 import io.memberlist.Node;
 import io.memberlist.Problem;
@@ -26,6 +25,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.memberlist.internal.node;
 
-import java.util.concurrent.Callable;
 import io.memberlist.JoinResult;
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.log.LogEvent.Level;
@@ -20,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -92,8 +92,7 @@ final class Rejoiner {
       unverified.add(lost);
     }
     return joinAll(
-        addresses,
-        to -> unverified.contains(to) ? joinByName(to) : localNode.client.join(to));
+        addresses, to -> unverified.contains(to) ? joinByName(to) : localNode.client.join(to));
   }
 
   private CompletableFuture<StateComparison> joinByName(Address to) {

@@ -1,10 +1,10 @@
 package io.memberlist.simulator.node;
 
-import java.time.Duration;
 import io.memberlist.Problem;
 import io.memberlist.internal.node.LocalNode;
 import io.memberlist.internal.node.Session;
 import io.memberlist.internal.node.Session.Failure;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;

@@ -1,15 +1,14 @@
 package io.memberlist.simulator.behaviour;
 
-import java.util.function.Supplier;
-import io.memberlist.VetoException;
-import io.memberlist.AliveDelegate;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.AliveDelegate;
 import io.memberlist.Keyring;
 import io.memberlist.NodeState;
+import io.memberlist.VetoException;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.metrics.Metric;
@@ -20,6 +19,7 @@ import io.memberlist.simulator.node.SimNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

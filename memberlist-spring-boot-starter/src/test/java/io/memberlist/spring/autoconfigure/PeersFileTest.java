@@ -1,6 +1,5 @@
 package io.memberlist.spring.autoconfigure;
 
-import java.util.List;
 import static io.memberlist.spring.autoconfigure.Nodes.address;
 import static io.memberlist.spring.autoconfigure.Nodes.await;
 import static io.memberlist.spring.autoconfigure.Nodes.runner;
@@ -12,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
