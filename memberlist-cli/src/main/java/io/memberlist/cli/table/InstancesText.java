@@ -119,6 +119,9 @@ final class InstancesText {
   }
 
   private static String state(Map<?, ?> instance, Map<?, ?> view) {
+    if (list(instance, "problems").anyMatch(each -> "INSTANCE_DOWN".equals(each.get("code")))) {
+      return "down";
+    }
     if (Boolean.TRUE.equals(object(instance, "events").get("behind"))) {
       return "behind";
     }

@@ -54,7 +54,8 @@ class InstancesCommandTest {
         """
         {"problems":[{"code":"INSTANCE_FAILED","instance":"b","text":"b failed"},
           {"code":"JOB_LATE","instance":"a","text":"Job mail has not started"}],
-         "instances":[{"name":"a","answer":"ANSWERED","problems":[]},{"name":"b","answer":"FAILED"}],
+         "instances":[{"name":"a","answer":"ANSWERED","problems":[]},{"name":"b","answer":"FAILED"},
+          {"name":"d","answer":"ANSWERED","problems":[{"code":"INSTANCE_DOWN"}]}],
          "replaced":[{"name":"c","failed":"T0","replacedBy":"a"}],
          "jobs":[{"name":"night","runningSince":"T1","nextRun":"T5"},
           {"name":"mail","waitingSince":"T2","blockedBy":"night",
@@ -70,6 +71,7 @@ class InstancesCommandTest {
               "2 problems:",
               "a | has problems | - | - | - | -",
               "b | failed | - | - | - | -",
+              "d | down | - | - | - | -",
               "c | T0 | a",
               "night | - | - | - | - | - | - | T5 | running since T1",
               "mail | - | - | - | - | - | - | - | due since T2, behind night",

@@ -45,6 +45,7 @@ final class IncidentTracker {
   private final Set<Incident> changed = new LinkedHashSet<>();
   private final Map<String, UnansweredProbe> pendingProbes = new LinkedHashMap<>();
   private @Nullable Command command;
+  private long networkChangedAt;
   private int lastId;
 
   void onEvent(String kind, Node node, List<String> by, long now) {
@@ -99,6 +100,7 @@ final class IncidentTracker {
 
   /** Records a network command, as a step of the open incident or as the cause of the next one. */
   void network(String text, long now) {
+    networkChangedAt = now;
     var last = incidents.peekFirst();
     if (last != null && last.open() && last.causedByNetworkCommand()) {
       step(last, now, "control", null, Map.of("text", text));
@@ -195,7 +197,10 @@ final class IncidentTracker {
   /** Returns the incident to which a suspicion or failure belongs, beginning one if necessary. */
   private Incident findOrBegin(String node, long now) {
     var known = find(node, now);
-    if (known != null) {
+    // What a network command causes does not continue an incident that was over before it.
+    if (known != null
+        && (known.isOpenFor(node)
+            || networkChangedAt - known.lastStepTime(node) < SAME_CAUSE_MILLIS)) {
       return known;
     }
     var cause = command != null && now - command.at < COMMAND_MILLIS ? command : null;

@@ -41,13 +41,18 @@ record LogEntry(
     var runs = new ArrayList<List<LogEntry>>();
     for (var entry : entries) {
       var last = runs.isEmpty() ? null : runs.get(runs.size() - 1);
-      if (last != null && last.get(0).kind.equals(entry.kind) && entry.node != null) {
+      if (last != null && last.get(0).mergesWith(entry)) {
         last.add(entry);
       } else {
         runs.add(new ArrayList<>(List.of(entry)));
       }
     }
     return runs;
+  }
+
+  /** An entry with a text of its own is never merged, because the text would be lost. */
+  private boolean mergesWith(LogEntry next) {
+    return kind.equals(next.kind) && next.node != null && text == null && next.text == null;
   }
 
   private static void writeRun(JsonWriter json, List<LogEntry> run, String view) {

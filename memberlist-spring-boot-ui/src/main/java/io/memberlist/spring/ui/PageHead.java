@@ -3,16 +3,21 @@ package io.memberlist.spring.ui;
 import io.memberlist.Config;
 import io.memberlist.Internal;
 import io.memberlist.Keyring;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the {@code hello} event, which names the application and the protocol's settings.
  *
  * @param application the name of the application
  * @param traffic whether individual messages can be shown
+ * @param endpoint the path of the actuator's endpoint; null unless it is exposed
+ * @param operations the endpoint's URL relative to the page; null unless the page can send it
+ *     operations
  * @hidden
  */
 @Internal
-public record PageHead(String application, boolean traffic) {
+public record PageHead(
+    String application, boolean traffic, @Nullable String endpoint, @Nullable String operations) {
 
   private static final int VERSION = 1;
 
@@ -43,6 +48,7 @@ public record PageHead(String application, boolean traffic) {
     }
     int keys = own.memberlist().keyring().map(Keyring::size).orElse(0);
     json.name("encryption").object().field("enabled", keys > 0).field("keys", keys).endObject();
+    json.field("endpoint", endpoint).field("operations", operations);
     return json.field("controls", views.controls()).endObject().toString();
   }
 

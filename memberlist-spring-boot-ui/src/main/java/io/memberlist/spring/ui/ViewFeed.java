@@ -114,7 +114,9 @@ final class ViewFeed {
   /** Returns the data of a {@code state} event, which is the last state sent plus the history. */
   String state(String view, long now) {
     var extraFields = new LinkedHashMap<String, String>();
-    extraFields.put("log", LogEntry.json(recorder.since(0), view));
+    // Later entries follow in the next log event.
+    var sent = recorder.since(0).stream().filter(entry -> entry.number() <= lastEntry).toList();
+    extraFields.put("log", LogEntry.json(sent, view));
     extraFields.put("stories", "[" + String.join(",", recorder.allIncidents()) + "]");
     extraFields.put("series", rates.series());
     return last.state(now, extraFields);

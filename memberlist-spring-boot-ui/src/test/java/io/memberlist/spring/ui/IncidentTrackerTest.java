@@ -56,6 +56,22 @@ class IncidentTrackerTest {
   }
 
   @Test
+  void aCutIsAnIncidentOfItsOwnAfterARestartThatNobodyNoticed() {
+    recorder.note("control", "b", "killed b");
+    recorder.note("control", "b", "restarted b");
+    pass(30);
+    recorder.network("cut the network");
+    pass(2);
+    suspected("b", "a");
+    failed("b");
+
+    assertThat(recorder.allIncidents()).hasSize(2);
+    assertThat(recorder.allIncidents().get(0))
+        .contains("cut the network", "MISSING")
+        .doesNotContain("killed");
+  }
+
+  @Test
   void anIncidentHasItsStepsInOrder() {
     suspected("b", "a");
     recorder.confirmed("b", "c", 24_000, 11_381);

@@ -64,14 +64,9 @@ final class ClusterKeyOperations {
     }
   }
 
-  /**
-   * Returns whether the member is unknown here, but other members remember it as failed, which
-   * would block a key change.
-   */
-  boolean isMissedOnlyByOthers(String member) {
+  /** Returns whether any member remembers this one as failed, which would block a key change. */
+  boolean isMissed(String member) {
     return rotation != null
-        && memberlist.node(member).isEmpty()
-        && memberlist.missing().stream().noneMatch(each -> each.name().equals(member))
         && await(rotation.missing().exceptionally(refused -> Set.of())).contains(member);
   }
 

@@ -163,15 +163,20 @@ public class MemberlistEndpoint {
       case "cluster-keys" -> {
         return clusterKeys.remove(join(name));
       }
-      case "members" -> {
-        if (!clusterKeys.isMissedOnlyByOthers(join(name))) {
-          node.forget(join(name));
-        }
-        clusterKeys.dismiss(join(name));
-      }
+      case "members" -> dismiss(join(name));
       default -> throw unknown(section);
     }
     return null;
+  }
+
+  /** Dismisses a departed member on all instances of this application. */
+  private void dismiss(String member) {
+    boolean knownHere = node.forget(member);
+    boolean knownElsewhere = overview.dismissElsewhere(member);
+    if (!knownHere && !knownElsewhere && !clusterKeys.isMissed(member)) {
+      throw EndpointException.notFound("There is no member '" + member + "'.");
+    }
+    clusterKeys.dismiss(member);
   }
 
   private static Set<NodeState> states(@Nullable String text) {

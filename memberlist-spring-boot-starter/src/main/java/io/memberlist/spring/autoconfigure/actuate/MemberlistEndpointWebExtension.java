@@ -51,18 +51,23 @@ public class MemberlistEndpointWebExtension {
     this.memberlist = memberlist;
   }
 
-  /** Handles a GET of a section, or of a member or a key's owner if the path includes a name. */
+  /**
+   * Handles a GET of a section, or of a member or a key's owner if the path includes a name.
+   *
+   * @param key for {@code owners}, a key that a path cannot hold
+   */
   @ReadOperation
   public WebEndpointResponse<Object> read(
-      @Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String state) {
-    return switch (path.length) {
-      case 0 -> respond(delegate::memberlist); // the path has a trailing slash
-      case 1 -> section(path[0], state);
-      default ->
-          path[0].equals("owners")
-              ? respond(() -> delegate.owner(rest(path)))
-              : entry(path[0], rest(path));
-    };
+      @Selector(match = Match.ALL_REMAINING) String[] path,
+      @Nullable String state,
+      @Nullable String key) {
+    if (path.length == 0) {
+      return respond(delegate::memberlist); // the path has a trailing slash
+    }
+    if (path[0].equals("owners")) {
+      return respond(() -> delegate.owner(nameIn(path, key)));
+    }
+    return path.length == 1 ? section(path[0], state) : entry(path[0], rest(path));
   }
 
   /** Handles every POST: checks write access, parses the timeout and calls {@link #write}. */
@@ -96,11 +101,21 @@ public class MemberlistEndpointWebExtension {
     };
   }
 
-  /** Dispatches to {@link #remove}. */
+  /**
+   * Dispatches to {@link #remove}.
+   *
+   * @param name a name that a path cannot hold
+   */
   @DeleteOperation
-  public WebEndpointResponse<Object> delete(@Selector(match = Match.ALL_REMAINING) String... path) {
+  public WebEndpointResponse<Object> delete(
+      @Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String name) {
     return ifAllowed(
-        () -> path.length == 0 ? error(missingOperation()) : remove(path[0], rest(path)));
+        () -> path.length == 0 ? error(missingOperation()) : remove(path[0], nameIn(path, name)));
+  }
+
+  /** Returns the segments after the section, or the parameter if there are none. */
+  private static String[] nameIn(String[] path, @Nullable String parameter) {
+    return path.length > 1 || parameter == null ? rest(path) : new String[] {parameter};
   }
 
   private WebEndpointResponse<Object> ifAllowed(Supplier<WebEndpointResponse<Object>> operation) {

@@ -155,17 +155,14 @@ final class NodeOperations {
     return node.state() == NodeState.ALIVE && !node.name().equals(memberlist.config().name());
   }
 
-  void forget(String name) {
+  /** Forgets a departed member, and returns whether it was known. */
+  boolean forget(String name) {
     requireStarted();
-    boolean known;
     try {
-      known = memberlist.forget(name);
+      return memberlist.forget(name);
     } catch (IllegalStateException e) {
       requireStarted();
       throw EndpointException.conflict("Member '" + name + "' is alive or suspect.");
-    }
-    if (!known) {
-      throw EndpointException.notFound("There is no member '" + name + "'.");
     }
   }
 

@@ -39,6 +39,11 @@ final class OverviewOperations {
     }
   }
 
+  /** Dismisses a member on the other instances, and returns whether any of them knew it. */
+  boolean dismissElsewhere(String member) {
+    return overview.getIfUnique() != null && await(view -> view.dismissElsewhere(member));
+  }
+
   Map<String, Object> advice() {
     var answer = new LinkedHashMap<String, Object>();
     answer.put("advice", view().advice());
@@ -56,8 +61,7 @@ final class OverviewOperations {
         });
   }
 
-  private Map<String, Object> await(
-      Function<Overview, CompletableFuture<Map<String, Object>>> question) {
+  private <T> T await(Function<Overview, CompletableFuture<T>> question) {
     try {
       return question.apply(view()).get(LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS);
     } catch (RejectedExecutionException e) {

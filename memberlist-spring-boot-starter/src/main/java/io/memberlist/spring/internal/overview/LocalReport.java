@@ -5,6 +5,7 @@ import io.memberlist.Node;
 import io.memberlist.Problem;
 import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
+import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import io.memberlist.spring.internal.overview.InstanceReport.Owner;
 import io.memberlist.spring.internal.overview.InstanceReport.Trouble;
 import io.memberlist.spring.internal.status.CacheStatus;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.info.BuildProperties;
@@ -109,7 +111,27 @@ final class LocalReport {
         .getBeanProvider(MemberlistEventPublisher.class)
         .forEach(publisher -> problems.addAll(publisher.problems()));
     problems.addAll(FeatureStatus.problemsOfAll(context.getBeanFactory()));
-    return problems.stream().map(LocalReport::trouble).toList();
+    return Stream.concat(tooFewMembers(), problems.stream().map(LocalReport::trouble)).toList();
+  }
+
+  /**
+   * Reports that the health is DOWN for lack of members. Its other reasons to be DOWN are problems
+   * of the node, and each cause counts once.
+   */
+  private Stream<Trouble> tooFewMembers() {
+    var properties = context.getBeanProvider(MemberlistProperties.class).getIfUnique();
+    int wanted = properties == null ? 1 : properties.getHealth().getMinMembers();
+    int members = node.numMembers();
+    if (members >= wanted || node.status() != Memberlist.Status.RUNNING) {
+      return Stream.empty();
+    }
+    var text = "Its health is DOWN, because it sees %s of the %s members that %s asks for";
+    var since = node.allNodes().stream().map(Node::stateChange).max(Comparator.naturalOrder());
+    return Stream.of(
+        new Trouble(
+            "INSTANCE_DOWN",
+            text.formatted(members, wanted, "memberlist.health.min-members"),
+            since.orElse(Instant.EPOCH)));
   }
 
   /**

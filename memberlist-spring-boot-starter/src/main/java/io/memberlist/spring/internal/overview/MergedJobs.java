@@ -30,8 +30,12 @@ final class MergedJobs {
 
   private MergedJobs() {}
 
-  /** Returns one merged status per job, sorted by name. */
-  static List<JobStatus> of(Map<String, InstanceReport> reports) {
+  /**
+   * Returns one merged status per job, sorted by name.
+   *
+   * @param remembered jobs from earlier reports, which count only if no report has them
+   */
+  static List<JobStatus> of(Map<String, InstanceReport> reports, List<JobStatus> remembered) {
     var accounts = new TreeMap<String, List<JobStatus>>();
     reports.forEach(
         (instance, report) -> {
@@ -40,6 +44,7 @@ final class MergedJobs {
             known.add(instance.equals(job.instance()) ? 0 : known.size(), job);
           }
         });
+    remembered.forEach(job -> accounts.putIfAbsent(job.name(), List.of(job)));
     return accounts.values().stream().map(MergedJobs::merge).toList();
   }
 

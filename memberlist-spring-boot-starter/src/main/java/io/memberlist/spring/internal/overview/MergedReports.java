@@ -32,11 +32,13 @@ final class MergedReports {
   /**
    * Merges the replies with what this instance has seen of the members.
    *
+   * @param remembered the jobs of the instances that have not answered
    * @param isInstance tests whether a member is an instance of this application
    */
   MergedReports(
       Map<String, Reply> replies,
       List<FailedMembers.Failure> failures,
+      List<JobStatus> remembered,
       Predicate<Node> isInstance) {
     this.replies = new TreeMap<>(replies);
     this.failures = failures;
@@ -49,7 +51,7 @@ final class MergedReports {
             reports.put(name, reply.report());
           }
         });
-    jobs = MergedJobs.of(reports);
+    jobs = MergedJobs.of(reports, remembered);
   }
 
   List<Map<String, Object>> problems(String local, Instant now, Instant schedulerTime) {

@@ -12,6 +12,7 @@ import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.ApplicationInstances.Match;
 import io.memberlist.spring.internal.advice.Advice;
 import io.memberlist.spring.internal.config.MockedNodes;
+import io.memberlist.spring.internal.status.JobStatus;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +41,9 @@ public final class Overview
   private final Advice advice;
   private final LocalReport local;
   private final FailedMembers failed;
+  private final HeldJobs heldJobs = new HeldJobs();
   private final @Nullable ReportChannel channel;
+  private final @Nullable Dismissals dismissals;
   private final AtomicBoolean advised = new AtomicBoolean();
 
   private final String nameAtStart;
@@ -77,6 +80,7 @@ public final class Overview
     failed = new FailedMembers(node);
     failed.update();
     channel = openChannel();
+    dismissals = channel == null ? null : new Dismissals(node);
   }
 
   private @Nullable ReportChannel openChannel() {
@@ -151,6 +155,18 @@ public final class Overview
   }
 
   /**
+   * Tells the other instances to forget a member that has failed or left. Completes within two
+   * seconds, with whether any of them knew it.
+   *
+   * @throws RejectedExecutionException if too many dismissals are pending
+   */
+  public CompletableFuture<Boolean> dismissElsewhere(String member) {
+    return dismissals == null
+        ? CompletableFuture.completedFuture(false)
+        : dismissals.ask(otherInstances(), member);
+  }
+
+  /**
    * Returns advice on what the application still does per instance. Empty until a second instance
    * appears.
    */
@@ -180,10 +196,7 @@ public final class Overview
   }
 
   private CompletableFuture<MergedReports> ask(boolean askOthers, String key) {
-    var others =
-        askOthers
-            ? node.members().stream().filter(this::isOtherInstance).map(Node::name).toList()
-            : List.<String>of();
+    var others = askOthers ? otherInstances() : List.<String>of();
     var asked =
         channel == null || others.isEmpty()
             ? CompletableFuture.completedFuture(Map.<String, Reply>of())
@@ -193,8 +206,14 @@ public final class Overview
         replies -> {
           var all = new HashMap<>(replies);
           all.put(name(), own);
-          return new MergedReports(all, failed.update(), this::isOtherInstance);
+          var failures = failed.update();
+          var remembered = askOthers ? heldJobs.update(all, failures) : List.<JobStatus>of();
+          return new MergedReports(all, failures, remembered, this::isOtherInstance);
         });
+  }
+
+  private List<String> otherInstances() {
+    return node.members().stream().filter(this::isOtherInstance).map(Node::name).toList();
   }
 
   /** Returns why the other instances cannot be queried, or null if they can. */
@@ -256,6 +275,9 @@ public final class Overview
   public void close() {
     if (channel != null) {
       channel.close();
+    }
+    if (dismissals != null) {
+      dismissals.close();
     }
   }
 }

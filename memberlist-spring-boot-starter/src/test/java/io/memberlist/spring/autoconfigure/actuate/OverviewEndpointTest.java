@@ -103,6 +103,8 @@ class OverviewEndpointTest {
                   assertThat(a.get(ENDPOINT + "owners/eu/t%C3%A4nant%2017").text())
                       .contains("\"key\":\"eu/tänant 17\"", "\"owner\":\"b\"");
                 });
+        assertThat(a.get(ENDPOINT + "owners?key=a%2F..%3Bb").text()).contains("\"key\":\"a/..;b\"");
+        assertThat(a.get(ENDPOINT + "owners").status()).isEqualTo(400);
         assertThat(a.get(ENDPOINT + "owners/" + "k".repeat(1001)).status()).isEqualTo(400);
         assertThat(a.context().getBeanFactory().containsSingleton("memberlistNodeOwnership"))
             .isFalse();

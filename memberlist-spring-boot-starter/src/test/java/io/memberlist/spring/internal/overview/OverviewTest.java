@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.memberlist.Problem;
 import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.cluster.Ownership;
+import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import io.memberlist.spring.internal.status.CacheStatus;
 import io.memberlist.spring.internal.status.EventBacklog;
 import io.memberlist.spring.internal.status.FeatureStatus;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.support.GenericApplicationContext;
@@ -71,7 +73,11 @@ class OverviewTest {
   }
 
   private void start(int nodes) {
-    cluster = VirtualCluster.of(63).nodes(nodes).joined();
+    cluster =
+        VirtualCluster.of(63)
+            .nodes(nodes)
+            .configure((name, config) -> config.rejoin(rejoin -> rejoin.withEnabled(true)))
+            .joined();
   }
 
   @AfterEach
@@ -90,6 +96,12 @@ class OverviewTest {
     var build = new Properties();
     build.put("version", context.getEnvironment().getProperty("version", "1.4.0"));
     context.getBeanFactory().registerSingleton("build", new BuildProperties(build));
+    context
+        .getBeanFactory()
+        .registerSingleton(
+            "properties",
+            Binder.get(context.getEnvironment())
+                .bindOrCreate("memberlist", MemberlistProperties.class));
     context.refresh();
     return new Overview(
         cluster.nodes().get(node).memberlist(),
@@ -167,6 +179,75 @@ class OverviewTest {
     assertThat(all(view.get("instances"), "answer"))
         .containsExactly("ANSWERED", "SILENT", "TOO_OLD", "UNREADABLE");
     assertThat(all(view.get("problems"), "instance")).containsExactly(name(1), name(3));
+  }
+
+  @Test
+  void aJobStaysWhenItsLastInstanceFailsAndIsThenLate() {
+    start(2);
+    var overview = open(0, new Feature());
+    var worker = new Feature();
+    var due = Instant.now().minusSeconds(31);
+    worker.jobs =
+        List.of(
+            new JobStatus(
+                "mail",
+                "cron 0 * * * * *",
+                name(1),
+                null,
+                null,
+                JobStatus.Origin.RUNNING_INSTANCE,
+                null,
+                due,
+                null,
+                null));
+    open(1, worker);
+    assertThat(all(await(overview.instances()).get("jobs"), "instance")).containsExactly(name(1));
+
+    cluster.nodes().get(1).powerOff();
+    assertThat(all(await(overview.instances()).get("jobs"), "name")).containsExactly("mail");
+    cluster.advance(Duration.ofMinutes(1));
+
+    var view = await(overview.instances());
+    assertThat(all(view.get("jobs"), "instance")).containsExactly("");
+    assertThat(all(view.get("problems"), "code")).containsExactly("INSTANCE_FAILED", "JOB_LATE");
+
+    cluster.nodes().get(0).memberlist().forget(name(1));
+    assertThat(await(overview.instances()).get("jobs")).isEmpty();
+  }
+
+  @Test
+  void anInstanceThatIsDownForLackOfMembersIsAProblem() {
+    start(3);
+    var overview = open(0, new Feature());
+    open(1, new Feature(), "memberlist.health.min-members=3");
+    open(2, new Feature(), "memberlist.health.min-members=5");
+
+    var problems = await(overview.instances()).get("problems");
+
+    assertThat(all(problems, "code")).containsExactly("INSTANCE_DOWN");
+    assertThat(problems.at("/0/text").asString())
+        .startsWith(name(2))
+        .contains("3 of the 5 members", "memberlist.health.min-members");
+  }
+
+  @Test
+  void aDismissalReachesTheInstancesThatTakePartAndSparesALivingMember() {
+    start(4);
+    var overview = open(0, new Feature());
+    open(1, new Feature());
+    var alive = overview.dismissElsewhere(name(3));
+    cluster.awaitUntil(alive::isDone, TWO_SECONDS);
+    assertThat(alive).isCompletedWithValue(false);
+    cluster.nodes().get(3).powerOff();
+    cluster.advance(Duration.ofMinutes(1));
+
+    var failed = overview.dismissElsewhere(name(3));
+    cluster.awaitUntil(failed::isDone, TWO_SECONDS);
+
+    assertThat(failed).isCompletedWithValue(true);
+    assertThat(cluster.nodes().get(1).memberlist().missing()).isEmpty();
+    assertThat(cluster.nodes().get(2).memberlist().missing()).hasSize(1);
+    assertThat(cluster.nodes().get(2).memberlist().problems()).isEmpty();
   }
 
   @Test

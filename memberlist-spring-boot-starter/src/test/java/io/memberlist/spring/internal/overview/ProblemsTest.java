@@ -64,7 +64,7 @@ class ProblemsTest {
   }
 
   private MergedReports merged() {
-    return new MergedReports(replies, List.of(), member -> true);
+    return new MergedReports(replies, List.of(), List.of(), member -> true);
   }
 
   private List<String> problems() {

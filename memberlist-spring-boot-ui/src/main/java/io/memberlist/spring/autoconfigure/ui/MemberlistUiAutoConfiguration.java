@@ -4,6 +4,7 @@ import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.internal.node.JoinProgressSource;
 import io.memberlist.spring.ui.ClusterViews;
+import io.memberlist.spring.ui.EndpointLocation;
 import io.memberlist.spring.ui.OverviewSource;
 import io.memberlist.spring.ui.PageHead;
 import io.memberlist.spring.ui.Recorders;
@@ -80,13 +81,18 @@ public final class MemberlistUiAutoConfiguration {
       MemberlistUiProperties properties,
       ObjectProvider<Clock> clock,
       ObjectProvider<OverviewSource> overview,
+      ObjectProvider<EndpointLocation> endpoints,
+      PageLocation location,
       Environment environment) {
+    var endpoint = endpoints.getIfUnique();
+    var path = endpoint == null ? null : endpoint.path();
+    var operations = endpoint != null && endpoint.operations() ? location.linkTo(endpoint) : null;
     var application = environment.getProperty("spring.application.name", "application");
     var hub =
         new UiHub(
             views,
             recorders,
-            new PageHead(application, properties.isTraffic()),
+            new PageHead(application, properties.isTraffic(), path, operations),
             join::get,
             clock.getIfUnique(Clock::systemUTC),
             UiPaths.maxClients(properties));

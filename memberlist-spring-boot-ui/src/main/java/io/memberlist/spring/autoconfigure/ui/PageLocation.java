@@ -2,6 +2,7 @@ package io.memberlist.spring.autoconfigure.ui;
 
 import static java.util.stream.Collectors.joining;
 
+import io.memberlist.spring.ui.EndpointLocation;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -17,8 +18,9 @@ import org.springframework.util.StringUtils;
  * @param path the page's path without a trailing slash, so the root is empty
  * @param onManagementPort whether the actuator's web server has the page, instead of the
  *     application's
+ * @param besideActuator whether one web server has both the page and the actuator
  */
-record PageLocation(String path, boolean onManagementPort) {
+record PageLocation(String path, boolean onManagementPort, boolean besideActuator) {
 
   /**
    * The prefix that keeps the page on the application's port, as for Spring Boot's health groups.
@@ -37,7 +39,13 @@ record PageLocation(String path, boolean onManagementPort) {
     }
     return new PageLocation(
         path.endsWith("/") ? path.substring(0, path.length() - 1) : path,
-        hasManagementPort && !onServer);
+        hasManagementPort && !onServer,
+        !hasManagementPort || !onServer);
+  }
+
+  /** Returns the endpoint's URL relative to the page, or null if another web server has it. */
+  @Nullable String linkTo(EndpointLocation endpoint) {
+    return besideActuator ? "." + path.replaceAll("/[^/]+", "/..") + endpoint.path() : null;
   }
 
   /** Returns the port of the page's web server, or null if that server does not listen. */

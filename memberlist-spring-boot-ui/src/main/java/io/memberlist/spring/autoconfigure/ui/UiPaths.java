@@ -1,7 +1,11 @@
 package io.memberlist.spring.autoconfigure.ui;
 
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
@@ -42,6 +46,22 @@ final class UiPaths {
   private static final int MAX_CLIENTS = 256;
 
   private UiPaths() {}
+
+  /**
+   * Returns the key of a lookup, or an empty text if there is no readable one. The page sends it in
+   * Base64, because a long key outside ASCII would exceed the web server's limit when escaped.
+   */
+  static String key(Function<String, Optional<String>> parameters) {
+    try {
+      return parameters
+          .apply("base64")
+          .map(text -> new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8))
+          .or(() -> parameters.apply("key"))
+          .orElse("");
+    } catch (IllegalArgumentException e) {
+      return "";
+    }
+  }
 
   /**
    * Returns where to redirect a request without the trailing slash that the page's relative links

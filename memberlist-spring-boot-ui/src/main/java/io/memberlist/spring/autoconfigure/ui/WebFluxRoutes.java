@@ -102,7 +102,7 @@ final class WebFluxRoutes {
   }
 
   private Mono<ServerResponse> owner(ServerRequest request) {
-    return Mono.fromFuture(hub.ownerJson(request.queryParam("key").orElse("")))
+    return Mono.fromFuture(hub.ownerJson(UiPaths.key(request::queryParam)))
         .flatMap(
             json ->
                 secured(ServerResponse.ok())

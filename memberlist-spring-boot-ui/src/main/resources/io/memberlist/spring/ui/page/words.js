@@ -12,6 +12,8 @@ export const STATES = {
 export const TONES = ['dead', 'suspect', 'info', 'alive'];
 
 const LATELY_MS = 60_000;
+const TOGETHER_MS = 1000;
+const NOTICE_MS = 15_000;
 const NAMED = 3;
 const DAY_MS = 86_400_000;
 
@@ -96,11 +98,21 @@ function suspected(suspects, missing, state, now) {
   };
 }
 
+/** Says since when members are missing, given oldest first. They share one time only if they failed together. */
+function missingSince(missing, now) {
+  const when = (m) => `since ${since(m.c, now)} (${age(now - m.c)})`;
+  const [first, ...later] = missing;
+  const many = missing.length > NAMED;
+  const who = many ? `${missing.length} members` : list(missing.map((m) => m.n));
+  if (missing.at(-1).c - first.c < TOGETHER_MS) return `${who} missing ${when(first)}`;
+  if (many) return `${who} missing, the first ${when(first)}, the last ${when(missing.at(-1))}`;
+  return [`${first.n} missing ${when(first)}`, ...later.map((m) => `${m.n} ${when(m)}`)].join(', ');
+}
+
 function gone(missing, here, state, now) {
   const first = missing[0];
   const names = missing.map((m) => m.n);
-  const who = missing.length > NAMED ? `${missing.length} members` : list(names);
-  const text = `${here} of ${here + missing.length} here. ${who} missing since ${since(first.c, now)} (${age(now - first.c)})`;
+  const text = `${here} of ${here + missing.length} here. ${missingSince(missing, now)}`;
   const by = accusers(state, first.n).filter((name) => name !== first.n);
   let reason;
   if (here === 1) {
@@ -205,7 +217,7 @@ function membership(state, now) {
 
 /** Maps the server's problem codes to [severity, noun, description]. Any other code is shown as a warning. */
 const PROBLEMS = new Map([
-  ['INSTANCE_FAILED', ['dead', 'instance', 'failed']], ['MEMBER_FAILED', ['dead', 'member', 'failed']],
+  ['INSTANCE_FAILED', ['dead', 'instance', 'failed']], ['MEMBER_FAILED', ['dead', 'member', 'failed']], ['INSTANCE_DOWN', ['dead', 'instance', 'down']],
   ['JOB_FAILED', ['dead', 'job', 'failed']], ['JOB_LOST', ['dead', 'run', 'lost']], ['JOB_LATE', ['dead', 'job', 'late']],
   ['FALLING_BEHIND', ['suspect', 'instance', 'behind']], ['NO_REPORT', ['suspect', 'instance', 'without a report']],
 ]);
@@ -306,6 +318,7 @@ export function memberState(m, one, problems) {
   const { tone, word } = STATES[m.s] ?? { tone: 'left', word: m.s };
   if (m.s !== 'ALIVE') return [tone, word, ''];
   const note = WITHOUT_REPORT[one?.answer]?.[2] ?? (one?.truncated ? 'Its report is too large, so some jobs or caches are left out.' : '');
+  if (problems.some((p) => p.code === 'INSTANCE_DOWN')) return ['dead', 'Down', note];
   if (problems.length && !problems.every((p) => p.code === 'NO_REPORT')) {
     return [problemTone(problems), problems.some((p) => p.code === 'FALLING_BEHIND') ? 'Behind' : 'Has problems', note];
   }
@@ -400,7 +413,7 @@ export function incident(story, now, replaced = []) {
   const last = story.steps.at(-1)?.t ?? now;
   const who = names.length > NAMED ? `${names.length} members` : list(names.length ? names : [story.n ?? 'network']);
   const count = (fate) => fates.filter((f) => f === fate).length;
-  let end = 'not noticed yet';
+  let end = now - last < NOTICE_MS ? 'not noticed yet' : 'passed unnoticed';
   if (count('MISSING')) end = count('MISSING') === names.length ? 'missing' : `${count('MISSING')} missing`;
   else if (count('SUSPECT')) end = 'suspected';
   else if (count('REPLACED')) end = 'replaced';

@@ -8,6 +8,7 @@ import { jobs } from './jobs.js';
 
 const CLEARS = 3;
 const NAMES = 6;
+const REFRESH_MS = 2000;
 
 const distinct = (values) => [...new Set(values)];
 
@@ -49,18 +50,30 @@ function settings(view, ui) {
   return card('settings', 'Settings that differ', `among the ${answered} instances that answered`, table('settings', ['Setting', 'Values'], rows, ui), false);
 }
 
-async function lookUp(event, ui) {
+/** Asks for the owner of a key. The key travels in Base64, which keeps the URL of a long one within the server's limit. */
+async function ownerOf(key) {
+  const base64 = btoa(String.fromCharCode(...new TextEncoder().encode(key))).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  try {
+    const answer = await fetch(`owner?base64=${base64}`);
+    return answer.ok ? await answer.json() : { notice: `The lookup was refused with status ${answer.status}.` };
+  } catch {
+    return { notice: 'The application is not responding.' };
+  }
+}
+
+/** Shows the owner of a key, and keeps the answer up to date until another key is looked up. */
+async function lookUp(event, state, ui) {
   event.preventDefault();
   const key = event.target.elements.key.value;
-  const asked = { key, notice: 'Asking…' };
-  ui.setOwner(asked);
-  let answer;
-  try {
-    answer = await (await fetch(`owner?${new URLSearchParams({ key })}`)).json();
-  } catch {
-    answer = {};
+  let shown = { notice: 'Asking…' };
+  ui.setOwner(shown);
+  while (ui.owner === shown) {
+    const answer = document.hidden || state.connection === 'lost' ? shown : await ownerOf(key);
+    if (ui.owner !== shown) return;
+    shown = answer;
+    ui.setOwner(shown);
+    await new Promise((resolve) => { setTimeout(resolve, REFRESH_MS); });
   }
-  if (ui.owner === asked) ui.setOwner(answer.shards || answer.notice ? answer : { notice: 'The application is not responding.' });
 }
 
 function found(answer) {
@@ -74,8 +87,8 @@ function found(answer) {
     <p class="soft">For work without shards, if the application has any, ${belongs(answer.owner)}</p>`;
 }
 
-function owner(view, ui) {
-  return view.ownership ? card('owner', 'Who owns a key?', '', html`<form @submit=${(e) => lookUp(e, ui)}>
+function owner(state, ui) {
+  return state.overview.ownership ? card('owner', 'Who owns a key?', '', html`<form @submit=${(e) => lookUp(e, state, ui)}>
       <label class="hidden" for="owner-key">Key</label><input id="owner-key" name="key" required maxlength="1000" placeholder="a key, such as a tenant’s ID">
       <button>Look up</button></form><div role="status">${found(ui.owner)}</div>`, false) : nothing;
 }
@@ -96,5 +109,5 @@ export function application(state, ui) {
   const view = state.overview;
   if (!view?.instances) return nothing;
   const t = now(state);
-  return [jobs(view, ui, t), caches(view, ui, t), settings(view, ui), owner(view, ui), advice(view)];
+  return [jobs(view, ui, t), caches(view, ui, t), settings(view, ui), owner(state, ui), advice(view)];
 }

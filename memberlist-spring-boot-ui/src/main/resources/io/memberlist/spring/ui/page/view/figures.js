@@ -26,7 +26,7 @@ function news(state) {
 function failure(state) {
   const last = [...state.everyone.values()].filter((m) => m.s === 'DEAD').sort((a, b) => b.c - a.c)[0];
   const d = state.detection;
-  if (d) return figure('figure-failure', 'Failure noticed in', seconds(d.took), `${d.node}, from when it stopped until the first member knew`);
+  if (d) return figure('figure-failure', 'Failure noticed in', seconds(d.took), `${d.node}, from when it ${d.kind === 'cut' ? 'was cut off' : 'stopped'} until the first member knew`);
   if (last?.lastHeard) return figure('figure-failure', 'Failure noticed in', `≤ ${seconds(last.c - last.lastHeard)}`, `${last.n}, since its last answer`);
   return figure('figure-failure', 'Failure noticed in', '–', last ? `this node cannot tell when ${last.n} stopped` : 'no member is missing');
 }

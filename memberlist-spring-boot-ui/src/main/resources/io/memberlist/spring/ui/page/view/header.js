@@ -1,4 +1,5 @@
 import { html, nothing } from '../lib/lit-html/lit-html.js';
+import { repeat } from '../lib/lit-html/directives/repeat.js';
 import { safe } from '../icons.js';
 import { natural } from '../names.js';
 import { seconds } from '../words.js';
@@ -10,10 +11,10 @@ function seenFrom(state, ui) {
   if (state.hello?.mode !== 'all-views') {
     return html`seen from ${safe(own)}`;
   }
-  const names = [...(state.matrix?.names ?? state.hello.views)].sort(natural);
+  const names = (state.matrix?.names ?? state.hello.views).filter((name) => name === own || ui.runs(name)).sort(natural);
   return html`<label for="seen-from" class=${ui.narrow ? 'hidden' : ''}>seen from</label>
     <select id="seen-from" @change=${(e) => ui.look(e.target.value)}>
-      ${names.map((v) => html`<option .value=${v} ?selected=${v === own}>${v}</option>`)}
+      ${repeat(names, (v) => v, (v) => html`<option .value=${v} .selected=${v === own}>${v}</option>`)}
     </select>`;
 }
 

@@ -6,6 +6,7 @@ import { natural } from '../names.js';
 import { now } from '../stream.js';
 import { STATES, age, ago, clock, healthy, memberState, plural, problemsOf, versions } from '../words.js';
 import { detail } from './detail.js';
+import { dismissal } from './dismiss.js';
 import { shardLines, shardsOf } from './shards.js';
 
 const SHARD_NUMBERS = 12;
@@ -36,7 +37,7 @@ function text(m) {
 const COLUMNS = [
   { id: 'n', head: 'Name', by: ({ m }) => m.n, cell: name },
   { id: 's', head: 'State', by: (row) => row.order, cell: (row) => marked(row.tone, row.word) },
-  { id: 'version', head: 'Version', network: false, label: 'version', by: ({ one }) => one?.version ?? '', cell: ({ one }) => safe(one?.version ?? '–') },
+  { id: 'version', head: 'Version', network: false, label: 'version', kind: 'version', by: ({ one }) => one?.version ?? '', cell: ({ one }) => safe(one?.version ?? '–') },
   { id: 'events', head: 'Events waiting', network: false, label: 'events waiting', by: ({ one }) => one?.events?.waiting ?? -1, cell: events },
   { id: 'a', head: 'Address', network: true, kind: 'mono', by: ({ m }) => m.a, cell: ({ m }) => m.a },
   { id: 'c', head: 'Since', label: 'since', kind: 'brief', by: ({ m }) => m.c, cell: ({ m }, state) => age(now(state) - m.c) },
@@ -138,5 +139,5 @@ export function members(state, ui) {
       <thead role="rowgroup"><tr role="row">${shown.map((column) => head(ui, column))}</tr></thead>
       <tbody role="rowgroup">${repeat(rows.slice(0, ui.rows), (row) => row.n, (row) => line(row, shown, state, ui))}</tbody></table>
     ${rows.length > ui.rows ? html`<button type="button" class="more" @click=${ui.more}>show ${(rows.length - ui.rows).toLocaleString('en')} more</button>` : nothing}</div>
-    ${network ? nothing : remarks(state.overview, all.filter((row) => row.m.s === 'ALIVE' && !row.one).length)}${history(state)}`;
+    ${dismissal(state, ui)}${network ? nothing : remarks(state.overview, all.filter((row) => row.m.s === 'ALIVE' && !row.one).length)}${history(state)}`;
 }

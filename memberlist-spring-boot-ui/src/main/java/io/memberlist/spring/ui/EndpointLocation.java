@@ -1,0 +1,14 @@
+package io.memberlist.spring.ui;
+
+import io.memberlist.Internal;
+
+/**
+ * Where the actuator's endpoint is. The page sends its operations there, so that the endpoint's
+ * protection applies to them.
+ *
+ * @param path the path below the root of the actuator's web server
+ * @param operations whether the endpoint allows operations
+ * @hidden
+ */
+@Internal
+public record EndpointLocation(String path, boolean operations) {}

@@ -1,0 +1,34 @@
+/** Lets an operator dismiss the missing members, or says how to. */
+import { html, nothing } from '../lib/lit-html/lit-html.js';
+import { repeat } from '../lib/lit-html/directives/repeat.js';
+import { safe } from '../icons.js';
+
+/** Calls the actuator's endpoint, whose protection therefore applies. */
+async function dismiss(name, state, ui) {
+  let why = null;
+  try {
+    const answer = await fetch(`${state.hello.operations}/members?${new URLSearchParams({ name })}`, { method: 'DELETE', redirect: 'manual' });
+    if (!answer.ok) why = (await answer.json().catch(() => ({}))).error ?? (answer.status ? `Status ${answer.status}` : 'It needs a login');
+  } catch {
+    why = 'The application is not responding';
+  }
+  ui.setRefusal(why && { name, why });
+}
+
+function request(name, state) {
+  return html`<span class="mono">DELETE ${state.hello.endpoint ?? '/actuator/memberlist'}/members?name=${encodeURIComponent(name)}</span>`;
+}
+
+export function dismissal(state, ui) {
+  const names = [...state.everyone.values()].filter((m) => m.s === 'DEAD').map((m) => m.n);
+  // Demo nodes are no instances of the application, so a dismissal does not change their views.
+  if (!names.length || state.view !== state.hello.self) return nothing;
+  if (!state.hello.operations) {
+    return html`<p id="dismiss" class="soft">If a missing member is gone for good, dismiss it with ${request(names[0], state)}.
+      The endpoint must be exposed, with <span class="mono">management.endpoint.memberlist.access=unrestricted</span>.</p>`;
+  }
+  const refusal = names.includes(ui.refusal?.name) ? ui.refusal : null;
+  return html`<div id="dismiss"><span class="soft">Gone for good? Then all instances can stop waiting:</span>
+    ${repeat(names.slice(0, ui.rows), (name) => name, (name) => html`<button type="button" @click=${() => dismiss(name, state, ui)}>Dismiss ${safe(name)}</button>`)}
+    <p role="status">${refusal ? html`The endpoint has not dismissed it (${safe(refusal.why)}). Send ${request(refusal.name, state)} yourself.` : nothing}</p></div>`;
+}
