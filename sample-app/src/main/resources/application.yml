@@ -15,6 +15,8 @@ memberlist:
   detection.crash-evidence: false
   # Carries the chat to the browsers of the other instances.
   websocket.enabled: true
+  # Lets a cluster that has a key change it on all members at once.
+  encryption.rotation.enabled: true
   ui:
     enabled: true
     path: "server:/"
@@ -51,4 +53,6 @@ memberlist:
 ---
 spring.config.activate.on-profile: admin
 
+# The sample has no login, so only this machine may use the endpoint's operations.
 management.endpoint.memberlist.access: unrestricted
+server.address: 127.0.0.1

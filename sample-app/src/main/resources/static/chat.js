@@ -1,5 +1,6 @@
 /** A STOMP client with just enough of the protocol for a chat. A real application would use a library such as stomp.js. */
 const RETRY_MS = 2000;
+const REFRESH_MS = 2000;
 const KEPT = 200;
 
 const status = document.getElementById('status');
@@ -7,6 +8,7 @@ const text = document.getElementById('text');
 const lines = document.getElementById('lines');
 const button = document.querySelector('button');
 let socket;
+let refresh;
 
 function send(command, headers, body = '') {
   const head = Object.entries(headers).map(([name, value]) => `${name}:${value}\n`).join('');
@@ -22,10 +24,19 @@ function show(line) {
   lines.children[KEPT]?.remove();
 }
 
-function ready({ name }) {
+/** Asks who hears this tab. The answer changes as instances come and go. */
+function ask() {
+  if (socket.readyState === WebSocket.OPEN) send('SUBSCRIBE', { id: 'instance', destination: '/app/instance' });
+}
+
+function ready({ name, others }) {
   document.title = `Chat on ${name}`;
-  status.textContent = `Connected to ${name}. The browsers of all instances hear you.`;
+  const audience = others.length ? `Its browsers hear you, and those of ${others.join(', ')}` : 'Only its browsers hear you, because it reaches no other instance';
+  const words = `Connected to ${name}. ${audience}.`;
+  if (status.textContent !== words) status.textContent = words;
   button.disabled = false;
+  send('UNSUBSCRIBE', { id: 'instance' });
+  refresh = setTimeout(ask, REFRESH_MS);
 }
 
 function receive(frame) {
@@ -33,7 +44,7 @@ function receive(frame) {
   const [command, ...headers] = frame.slice(0, gap).split('\n');
   if (command === 'CONNECTED') {
     send('SUBSCRIBE', { id: 'chat', destination: '/topic/chat' });
-    send('SUBSCRIBE', { id: 'instance', destination: '/app/instance' });
+    ask();
   } else if (command === 'MESSAGE') {
     const body = JSON.parse(frame.slice(gap + 2, -1));
     if (headers.includes('subscription:chat')) show(body);
@@ -48,13 +59,14 @@ function connect() {
   socket.onclose = () => {
     status.textContent = 'Not connected. Trying again…';
     button.disabled = true;
+    clearTimeout(refresh);
     setTimeout(connect, RETRY_MS);
   };
 }
 
 document.querySelector('form').addEventListener('submit', (event) => {
   event.preventDefault();
-  send('SEND', { destination: '/app/chat', 'content-type': 'text/plain;charset=UTF-8' }, text.value);
+  if (text.value.trim()) send('SEND', { destination: '/app/chat', 'content-type': 'text/plain;charset=UTF-8' }, text.value);
   text.value = '';
 });
 connect();

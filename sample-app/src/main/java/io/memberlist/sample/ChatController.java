@@ -1,6 +1,11 @@
 package io.memberlist.sample;
 
 import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.messaging.handler.annotation.MessageMapping;
 import org.springframework.messaging.handler.annotation.SendTo;
 import org.springframework.messaging.simp.annotation.SubscribeMapping;
@@ -13,23 +18,35 @@ class ChatController {
   /** A chat message, with the instance that its author is connected to. */
   record Line(String instance, String text) {}
 
-  /** The name of this instance. */
-  record Instance(String name) {}
+  /** The name of this instance, and those of the others whose browsers it reaches now. */
+  record Instance(String name, List<String> others) {}
 
-  private final Instance instance;
+  private final Memberlist memberlist;
+  private final boolean relayed;
 
-  ChatController(Memberlist memberlist) {
-    instance = new Instance(memberlist.config().name());
+  ChatController(Memberlist memberlist, @Value("${memberlist.websocket.enabled}") boolean relayed) {
+    this.memberlist = memberlist;
+    this.relayed = relayed;
   }
 
   @SubscribeMapping("/instance")
   Instance instance() {
-    return instance;
+    var own = memberlist.localNode();
+    var others =
+        memberlist.members().stream()
+            .filter(member -> relayed && Objects.equals(application(member), application(own)))
+            .map(Node::name)
+            .filter(name -> !name.equals(own.name()));
+    return new Instance(own.name(), others.sorted().toList());
+  }
+
+  private static @Nullable String application(Node member) {
+    return member.tags().get("boot.app");
   }
 
   @MessageMapping("/chat")
   @SendTo("/topic/chat")
-  Line say(String text) {
-    return new Line(instance.name(), text);
+  @Nullable Line say(String text) {
+    return text.isBlank() ? null : new Line(memberlist.config().name(), text);
   }
 }

@@ -37,6 +37,8 @@ final class DemoDefaults implements EnvironmentPostProcessor {
       defaults.put("server.address", LOOPBACK);
       defaults.put("memberlist.cache-eviction.enabled", true);
       defaults.put("memberlist.cache-eviction.caches", PriceList.CACHE);
+      // These classes have timers for this process's demo nodes only.
+      defaults.put("memberlist.advice.ignore", "DemoCommands,DemoEvents,DemoWork");
     }
     if (nodes > 0 || !alone && seeds.get().stream().allMatch(DemoDefaults::isLocal)) {
       defaults.put("memberlist.bind-addr", LOOPBACK);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.sample.Sample;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
@@ -29,35 +28,6 @@ class ApplicationsTest {
     var sample = Sample.start(name, arguments);
     running.add(sample);
     return sample;
-  }
-
-  @Test
-  void aKeyIsExchangedInThreeStepsAndNobodyIsLost(Browser browser) {
-    var key = Base64.getEncoder().encodeToString(new byte[32]);
-    var sample = start("sample-1", "--sample.demo-nodes=2", "--memberlist.secret-key=" + key);
-    browser.go(sample.url());
-    browser.awaitVerdict("3 members, all healthy");
-    browser.await(() -> browser.text("header").contains("encrypted, 1 key"));
-
-    step(browser, "Add a key", "encrypted, 2 keys");
-    step(browser, "Use the new key", "encrypted, 2 keys");
-    step(browser, "Remove the old key", "encrypted, 1 key");
-
-    browser.await(() -> browser.content("[data-command=key]").equals("Add a key"));
-    browser.await(() -> browser.text("#story").contains("removed key"));
-    assertThat(browser.text("#story"))
-        .containsSubsequence("removed key", "now encrypting with key", "added key")
-        .contains("on 3 nodes")
-        .doesNotContain("is suspected", "failed");
-    browser.awaitVerdict("3 members, all healthy");
-    assertThat(browser.driver().getPageSource()).doesNotContain(key);
-    browser.assertQuiet();
-  }
-
-  private static void step(Browser browser, String button, String chip) {
-    browser.await(() -> browser.content("[data-command=key]").equals(button));
-    browser.command("key");
-    browser.await(() -> browser.text("header").contains(chip));
   }
 
   @Test

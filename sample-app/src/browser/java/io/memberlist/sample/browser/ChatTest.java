@@ -20,11 +20,14 @@ class ChatTest {
     try (var first = Sample.start("first", "--sample.demo-nodes=1");
         var second = Sample.start("second", "--memberlist.join.seeds=" + first.address())) {
       open(browser, first, "first");
+      browser.await(() -> browser.text("#status").contains("and those of second."));
       browser.await(() -> second.memberlist().numMembers() == 3);
       driver.switchTo().newWindow(WindowType.TAB);
       var secondTab = driver.getWindowHandle();
       try {
         open(browser, second, "second");
+        browser.await(() -> browser.text("#status").contains("and those of first."));
+        say(browser, "  ");
         say(browser, "Grüße");
         say(browser, "<b>anybody?</b>");
 
@@ -41,13 +44,14 @@ class ChatTest {
         driver.switchTo().window(secondTab).close();
         driver.switchTo().window(firstTab);
       }
+      second.memberlist().shutdown();
+      browser.await(() -> browser.text("#status").contains("it reaches no other instance"));
     }
   }
 
   private static void open(Browser browser, Sample sample, String name) {
     browser.go(sample.url() + "chat.html");
     browser.await(() -> browser.text("#status").contains("Connected to " + name));
-    assertThat(browser.text("#status")).contains("all instances hear you");
   }
 
   private static void say(Browser browser, String text) {

@@ -42,6 +42,12 @@ class ConnectionTest {
     browser.await(() -> browser.text("#story").contains("restarted"));
     assertThat(browser.text("#bar")).isEmpty();
     assertThat(said(browser)).isEqualTo("Connected again");
+
+    sample.close();
+    sample = Sample.start("sample-1", "--server.port=" + sample.port());
+    browser.awaitVerdict("Alone");
+    browser.await(() -> browser.all("[data-command], #work").isEmpty());
+    assertThat(browser.text("#bar")).isEmpty();
   }
 
   /** To a screen reader, at once. */

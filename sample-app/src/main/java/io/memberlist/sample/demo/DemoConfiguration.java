@@ -2,6 +2,7 @@ package io.memberlist.sample.demo;
 
 import io.memberlist.Memberlist;
 import io.memberlist.cluster.Ownership;
+import io.memberlist.cluster.keys.KeyRotation;
 import io.memberlist.sample.PriceList;
 import io.memberlist.sample.SampleProperties;
 import io.memberlist.spring.cluster.ClusterEventCodec;
@@ -79,8 +80,9 @@ class DemoConfiguration {
   }
 
   @Bean
-  DemoKeys demoKeys(DemoNodes nodes) {
-    return new DemoKeys(nodes::keyrings);
+  DemoKeys demoKeys(
+      Memberlist memberlist, ObjectProvider<KeyRotation> rotation, Recorders recorders) {
+    return new DemoKeys(memberlist, rotation.getIfAvailable(), recorders);
   }
 
   @Bean

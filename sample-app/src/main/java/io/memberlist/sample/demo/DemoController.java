@@ -50,7 +50,7 @@ class DemoController {
     return ResponseEntity.ok().cacheControl(CacheControl.noCache()).body(SCRIPT);
   }
 
-  /** Returns the nodes, the current partition, the next key rotation step and the node limit. */
+  /** Returns the nodes, the current partition and the node limit. */
   @GetMapping
   Map<String, @Nullable Object> demo() {
     var list = new ArrayList<Map<String, Object>>();
@@ -77,7 +77,6 @@ class DemoController {
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
     answer.put("nodes", list);
     answer.put("cut", groups.isEmpty() ? null : groups);
-    answer.put("keys", commands.nextKeyStep());
     answer.put("limits", Map.of("nodes", DemoNodes.LIMIT));
     return answer;
   }
@@ -90,7 +89,7 @@ class DemoController {
 
   record Event(@Nullable String node, @Nullable String text) {}
 
-  record Keys(@Nullable String step) {}
+  record Key(@Nullable String key) {}
 
   record Cut(@Nullable List<List<String>> groups) {}
 
@@ -155,10 +154,15 @@ class DemoController {
   }
 
   @PostMapping("/keys")
-  @ResponseStatus(HttpStatus.ACCEPTED)
-  Map<String, Object> keys(@RequestBody Keys body) {
-    var done = commands.rotate(body.step());
-    return Map.of("fingerprint", done.fingerprint(), "nodes", done.nodes());
+  @ResponseStatus(HttpStatus.NO_CONTENT)
+  void rotateKey(@RequestBody Key body) {
+    commands.rotateKey(body.key() == null ? "" : body.key());
+  }
+
+  @DeleteMapping("/keys")
+  @ResponseStatus(HttpStatus.NO_CONTENT)
+  void removeOldKeys() {
+    commands.removeOldKeys();
   }
 
   @PutMapping("/cut")

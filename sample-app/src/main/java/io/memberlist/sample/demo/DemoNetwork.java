@@ -1,6 +1,7 @@
 package io.memberlist.sample.demo;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ final class DemoNetwork {
   private volatile List<List<String>> groups = List.of();
 
   /** Partitions the network. A node that is in no group can still reach all others. */
-  void cut(List<List<String>> groups, Map<String, Integer> ports) {
+  synchronized void cut(List<List<String>> groups, Map<String, Integer> ports) {
     var byPort = new LinkedHashMap<Integer, Integer>();
     for (int i = 0; i < groups.size(); i++) {
       for (var name : groups.get(i)) {
@@ -62,7 +63,14 @@ final class DemoNetwork {
     return 0;
   }
 
-  void heal() {
+  /** Puts a new node into the group of a neighbour, so that it does not bridge the partition. */
+  synchronized void add(String name, String neighbour, Map<String, Integer> ports) {
+    var grown = groups.stream().<List<String>>map(ArrayList::new).toList();
+    grown.stream().filter(group -> group.contains(neighbour)).forEach(group -> group.add(name));
+    cut(grown, ports);
+  }
+
+  synchronized void heal() {
     groupByPort = Map.of();
     groups = List.of();
   }

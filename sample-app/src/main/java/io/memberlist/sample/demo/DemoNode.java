@@ -2,6 +2,8 @@ package io.memberlist.sample.demo;
 
 import io.memberlist.Memberlist;
 import io.memberlist.MemberlistException;
+import io.memberlist.NodeMetadataException;
+import io.memberlist.OperationTimeoutException;
 import io.memberlist.cluster.ManagedOwnership;
 import java.time.Duration;
 import java.util.List;
@@ -10,8 +12,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
 
 /**
  * A demo node that can be killed, paused, slowed down and restarted. Any thread may read its state.
@@ -41,14 +45,17 @@ final class DemoNode {
   private volatile NodeServices services;
   private final DemoLink link;
   private final DemoDelegate delegate;
-  private volatile Status status = Status.RUNNING;
+
+  /** KILLED or LEFT while the node is not running. Any other status follows from its link. */
+  private volatile @Nullable Status ended = Status.LEFT;
+
   private volatile int port;
 
   /**
    * Creates a node without starting it.
    *
    * @param nodeFactory creates the node for a port, where 0 means any free port
-   * @param servicesFactory creates the node's shard ownership, coordinator and price cache
+   * @param servicesFactory creates the node's shard ownership, coordinator, key rotation and cache
    */
   DemoNode(
       IntFunction<Memberlist> nodeFactory,
@@ -80,7 +87,14 @@ final class DemoNode {
   }
 
   Status status() {
-    return status;
+    var how = ended;
+    if (how != null) {
+      return how;
+    }
+    if (link.gate().isClosed()) {
+      return Status.PAUSED;
+    }
+    return link.slowness().equals(DemoLink.Slowness.NONE) ? Status.RUNNING : Status.SLOW;
   }
 
   /** Returns the node's port, even while it is stopped. */
@@ -89,22 +103,31 @@ final class DemoNode {
   }
 
   boolean observing() {
-    return status == Status.RUNNING || status == Status.SLOW;
+    return running() && !link.gate().isClosed();
   }
 
   boolean running() {
-    return observing() || status == Status.PAUSED;
+    return ended == null;
   }
 
-  /** Starts the node, joins the cluster and takes on shards. A restart keeps the name and port. */
-  void start(List<String> seeds) {
+  /** Starts the node. A restart keeps the name and port. */
+  void start() {
     if (port != 0) {
       memberlist = nodeFactory.apply(port);
       services = servicesFactory.apply(memberlist);
     }
-    memberlist.start();
+    try {
+      memberlist.start();
+    } catch (MemberlistException e) {
+      services.close();
+      throw new RefusedException(HttpStatus.CONFLICT, name() + " cannot start: " + e.getMessage());
+    }
     port = memberlist.config().bindPort();
-    status = Status.RUNNING;
+    ended = null;
+  }
+
+  /** Joins the cluster and takes on shards. */
+  void join(List<String> seeds) {
     if (!seeds.isEmpty()) {
       try {
         memberlist.join(seeds);
@@ -117,7 +140,7 @@ final class DemoNode {
 
   /** Simulates a crash by stopping the node without notifying other members. */
   void kill() {
-    status = Status.KILLED;
+    ended = Status.KILLED;
     // Close the sockets first, or the shutdown would hand the node's shards over.
     link.sever();
     memberlist.shutdown();
@@ -126,7 +149,7 @@ final class DemoNode {
   }
 
   void leave() {
-    status = Status.LEFT;
+    ended = Status.LEFT;
     resume();
     services.close();
     try {
@@ -139,22 +162,21 @@ final class DemoNode {
   }
 
   void pause() {
-    status = Status.PAUSED;
     link.gate().close();
+  }
+
+  void endPause() {
+    link.gate().open();
   }
 
   void slow(DemoLink.Slowness how) {
     link.slow(how);
-    status = how.equals(DemoLink.Slowness.NONE) ? Status.RUNNING : Status.SLOW;
   }
 
   /** Ends any pause or slowdown. */
   void resume() {
     link.slow(DemoLink.Slowness.NONE);
-    link.gate().open();
-    if (running()) {
-      status = Status.RUNNING;
-    }
+    endPause();
   }
 
   /** Publishes a cluster event and returns its id. */
@@ -172,9 +194,11 @@ final class DemoNode {
     delegate.tags(wanted);
     try {
       memberlist.updateNode(UPDATE);
-    } catch (RuntimeException e) {
+    } catch (OperationTimeoutException e) {
+      log.info("The tags of {} have not spread yet", name());
+    } catch (NodeMetadataException e) {
       delegate.tags(before);
-      throw e;
+      throw new RefusedException(HttpStatus.BAD_REQUEST, String.valueOf(e.getMessage()));
     }
   }
 }

@@ -6,6 +6,7 @@ import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
 import io.memberlist.cluster.Coordinator;
 import io.memberlist.cluster.Ownership;
+import io.memberlist.cluster.keys.KeyRotation;
 import io.memberlist.sample.ShardController;
 import io.memberlist.spring.cluster.ClusterEvents;
 import io.memberlist.spring.ui.Recorders;
@@ -13,6 +14,7 @@ import io.memberlist.transport.NetTransport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -115,15 +116,6 @@ final class DemoNodes implements SmartLifecycle {
         .toList();
   }
 
-  /** Returns the keyrings of all running nodes, the application's first. */
-  List<Keyring> keyrings() {
-    return Stream.concat(
-            Stream.of(own),
-            nodes.values().stream().filter(DemoNode::running).map(DemoNode::memberlist))
-        .flatMap(node -> node.keyring().stream())
-        .toList();
-  }
-
   /** Returns each node's port by name, including the application's node. */
   Map<String, Integer> ports() {
     var ports = new LinkedHashMap<String, Integer>();
@@ -154,8 +146,12 @@ final class DemoNodes implements SmartLifecycle {
             member -> services(member, delegate.events()),
             link,
             delegate);
-    nodes.put(name, node);
-    node.start(seeds());
+    synchronized (node) { // Commands for the node wait until it has started.
+      nodes.put(name, node);
+      node.start();
+      network.add(name, own.config().name(), ports());
+      node.join(seeds(node));
+    }
     return name;
   }
 
@@ -164,17 +160,26 @@ final class DemoNodes implements SmartLifecycle {
     var ownership = Ownership.builder(node, application).build();
     ShardController.orders(ownership);
     var coordinator = Coordinator.builder(node).name("demo").settleTime(SETTLE_TIME).build();
-    return new NodeServices(ownership, coordinator, prices.apply(node, nodeEvents));
+    return new NodeServices(
+        ownership, coordinator, KeyRotation.open(node, null), prices.apply(node, nodeEvents));
   }
 
-  /** Returns one seed: the address of a random node that is neither paused nor stopped. */
-  List<String> seeds() {
-    var seeds = new ArrayList<String>();
-    seeds.add(own.localNode().addressText());
+  /**
+   * Returns one seed: the address of a random node that answers the joiner promptly. If there is
+   * none, the joiner finds the application's node later, by its rejoin seeds.
+   */
+  List<String> seeds(DemoNode joiner) {
+    var ports = new ArrayList<>(List.of(own.config().bindPort()));
     nodes.values().stream()
-        .filter(node -> node.observing() && node.port() != 0)
-        .forEach(node -> seeds.add(LOOPBACK + ":" + node.port()));
-    return List.of(seeds.get(ThreadLocalRandom.current().nextInt(seeds.size())));
+        .filter(node -> node.status() == DemoNode.Status.RUNNING)
+        .forEach(node -> ports.add(node.port()));
+    ports.removeIf(port -> port == joiner.port() || network.separates(port, joiner.port()));
+    Collections.shuffle(ports);
+    return ports.stream().limit(1).map(this::address).toList();
+  }
+
+  private String address(int port) {
+    return port == own.config().bindPort() ? own.localNode().addressText() : LOOPBACK + ":" + port;
   }
 
   /** Copies the settings of the application's node, with a new name, address and callbacks. */
@@ -189,17 +194,22 @@ final class DemoNodes implements SmartLifecycle {
         .advertisePort(0)
         .delegate(delegate)
         .events(recorder)
-        .keyring(own.keyring().map(DemoKeys::copy).orElse(null))
+        .keyring(own.keyring().map(DemoNodes::copy).orElse(null))
         .conflict(null)
         .alive(null)
         .merge(null)
         .ping(null)
         .metricsListener(null)
-        .rejoinSeeds(null)
+        .rejoinSeeds(() -> List.of(own.localNode().addressText()))
         .transportFactory(
             context ->
                 new DemoTransport(NetTransport.factory().create(context), link, context.nodeName()))
         .build();
+  }
+
+  private static Keyring copy(Keyring ring) {
+    var keys = ring.keys();
+    return keys.isEmpty() ? Keyring.empty() : Keyring.of(keys, keys.get(0));
   }
 
   /** Makes the running demo nodes leave in parallel, and waits for them. */

@@ -1,18 +1,19 @@
 package io.memberlist.sample.demo;
 
+import io.memberlist.cluster.Job;
 import io.memberlist.sample.PriceList;
 import io.memberlist.spring.ui.Recorders;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,15 +29,15 @@ final class DemoWork implements SmartLifecycle {
   private static final Logger log = LoggerFactory.getLogger(DemoWork.class);
 
   private static final long PERIOD_SECONDS = 2;
-  private static final int RUNS_SHOWN = 8;
-
-  private record Run(long number, String node, Instant due) {}
+  private static final String JOB = "report";
 
   private final DemoNodes nodes;
   private final PriceList ownPrices;
   private final Recorders recorders;
-  private final Deque<Run> runs = new ArrayDeque<>();
   private volatile @Nullable ScheduledExecutorService scheduler;
+
+  /** The nodes that the timeline last named as running the job. Confined to the scheduler. */
+  private List<String> told = List.of();
 
   DemoWork(DemoNodes nodes, PriceList ownPrices, Recorders recorders) {
     this.nodes = nodes;
@@ -60,7 +61,7 @@ final class DemoWork implements SmartLifecycle {
         if (node.observing()) {
           node.services()
               .coordinator()
-              .runOnce("report", due, executor, () -> ran(node.name(), due));
+              .runOnce(JOB, due, executor, () -> executor.execute(this::tell));
         }
       } catch (IllegalStateException e) {
         log.debug("{} has just been stopped", node.name(), e);
@@ -68,17 +69,36 @@ final class DemoWork implements SmartLifecycle {
     }
   }
 
-  private synchronized void ran(String node, Instant due) {
-    var last = runs.peekFirst();
-    // Report a new owner only if it made neither of the last two runs. During a partition both
-    // sides run the job, which would otherwise flood the timeline.
-    if (last != null && runs.stream().limit(2).noneMatch(run -> run.node().equals(node))) {
-      recorders.note("job", node, "runs the job now, after " + last.node());
+  /** Adds an entry to the timeline if other nodes run the job than before. */
+  private void tell() {
+    var runners =
+        holders()
+            .filter(
+                node -> lastRun(node).filter(run -> run.instance().equals(node.name())).isPresent())
+            .map(DemoNode::name)
+            .toList();
+    if (runners.isEmpty() || runners.equals(told)) {
+      return;
     }
-    runs.addFirst(new Run(last == null ? 1 : last.number() + 1, node, due));
-    if (runs.size() > RUNS_SHOWN) {
-      runs.removeLast();
+    if (runners.size() > 1) {
+      recorders.note("job", null, "Both sides run the job: " + String.join(" and ", runners));
+    } else if (told.containsAll(runners)) {
+      recorders.note("job", runners.get(0), "is again the only one that runs the job");
+    } else if (!told.isEmpty()) {
+      recorders.note(
+          "job", runners.get(0), "runs the job now, after " + String.join(" and ", told));
     }
+    told = runners;
+  }
+
+  private Stream<DemoNode> holders() {
+    return nodes.all().stream()
+        .filter(node -> node.observing() && node.services().coordinator().isCoordinator());
+  }
+
+  /** Returns the latest run that a node knows of, from its coordinator's record. */
+  private static Optional<Job.Run> lastRun(DemoNode node) {
+    return node.services().coordinator().jobs().stream().findFirst().map(Job::lastRun);
   }
 
   /** Raises the price on a demo node, or on the application's node if {@code node} is null. */
@@ -86,24 +106,23 @@ final class DemoWork implements SmartLifecycle {
     (node == null ? ownPrices : node.services().prices()).raise(DemoPrices.PRODUCT);
   }
 
-  /** Returns the job's current owners, its latest runs, and each active node's cached price. */
+  /** Returns the job's current owners, and each active node's cached price and last known run. */
   Map<String, Object> describe() {
     var prices = new ArrayList<Map<String, Object>>();
-    var holders = new ArrayList<String>();
+    var runs = new ArrayList<Map<String, Object>>();
     prices.add(price(nodes.own().config().name(), ownPrices));
     for (var node : nodes.all()) {
       try {
         if (node.observing()) {
           prices.add(price(node.name(), node.services().prices()));
-          if (node.services().coordinator().isCoordinator()) {
-            holders.add(node.name());
-          }
+          lastRun(node).ifPresent(run -> runs.add(run(node.name(), run)));
         }
       } catch (IllegalStateException e) {
         log.debug("{} has just been stopped", node.name(), e);
       }
     }
-    return Map.of("prices", prices, "holders", holders, "runs", latestRuns());
+    return Map.of(
+        "prices", prices, "holders", holders().map(DemoNode::name).toList(), "runs", runs);
   }
 
   private static Map<String, Object> price(String node, PriceList prices) {
@@ -111,13 +130,8 @@ final class DemoWork implements SmartLifecycle {
         "n", node, "cents", prices.cents(DemoPrices.PRODUCT), "reads", prices.databaseReads());
   }
 
-  private synchronized List<Map<String, Object>> latestRuns() {
-    return runs.stream()
-        .map(
-            run ->
-                Map.<String, Object>of(
-                    "number", run.number(), "n", run.node(), "t", run.due().toEpochMilli()))
-        .toList();
+  private static Map<String, Object> run(String node, Job.Run run) {
+    return Map.of("n", node, "t", run.started().toEpochMilli(), "on", run.instance());
   }
 
   @Override

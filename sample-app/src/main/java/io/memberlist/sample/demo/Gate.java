@@ -8,7 +8,11 @@ final class Gate {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition opened = lock.newCondition();
-  private boolean closed;
+  private volatile boolean closed;
+
+  boolean isClosed() {
+    return closed;
+  }
 
   void close() {
     lock.lock();

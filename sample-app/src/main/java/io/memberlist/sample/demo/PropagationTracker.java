@@ -7,12 +7,12 @@ import io.memberlist.spring.ui.ViewRecorder;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +89,17 @@ final class PropagationTracker {
     }
   }
 
+  /** The time for which a visitor has made nodes unreachable. It has no end while it lasts. */
+  private record Outage(String kind, long from, @Nullable Long until) {
+    Outage endAt(long nanos) {
+      return until == null ? new Outage(kind, from, nanos) : this;
+    }
+
+    boolean includes(long nanos) {
+      return nanos - from >= 0 && (until == null || until - nanos >= 0);
+    }
+  }
+
   private record Seen(String view, ViewRecorder.Change change) {}
 
   /**
@@ -126,7 +137,8 @@ final class PropagationTracker {
   }
 
   private final LongSupplier nanoTime;
-  private final Map<String, Long> killed = new ConcurrentHashMap<>();
+  private final Map<String, Outage> kills = new HashMap<>();
+  private @Nullable Outage cut;
   private final Map<Key, Rumour> rumours = new LinkedHashMap<>();
   private final Deque<Map<String, Object>> past = new ArrayDeque<>();
   private final PartitionRecoveryTimer recovery = new PartitionRecoveryTimer();
@@ -154,12 +166,23 @@ final class PropagationTracker {
   }
 
   /** Records when a node was killed, to measure how long detection takes. */
-  void killed(String node) {
-    killed.put(node, System.nanoTime());
+  synchronized void killed(String node) {
+    kills.put(node, new Outage("killed", nanoTime.getAsLong(), null));
+  }
+
+  /** Records that a node runs again, so that a later failure is not put down to its kill. */
+  synchronized void restarted(String node) {
+    kills.computeIfPresent(node, (name, kill) -> kill.endAt(nanoTime.getAsLong()));
+  }
+
+  /** Records when the network was cut, to measure how long detection takes. */
+  synchronized void cut() {
+    cut = new Outage("cut", nanoTime.getAsLong(), null);
   }
 
   /** Starts timing the recovery from a partition. */
-  void healed() {
+  synchronized void healed() {
+    cut = cut == null ? null : cut.endAt(nanoTime.getAsLong());
     recovery.begin();
   }
 
@@ -210,6 +233,9 @@ final class PropagationTracker {
     var key = Key.of(change);
     var rumour = rumours.get(key);
     if (rumour == null || rumour.done) {
+      if (key.kind().equals("failed")) {
+        detected(key.node(), change.nanos());
+      }
       rumours.remove(key);
       rumour = new Rumour(key, change.nanos());
       rumours.put(key, rumour);
@@ -218,16 +244,18 @@ final class PropagationTracker {
       }
     }
     rumour.known.putIfAbsent(view, change.nanos());
-    if (key.kind().equals("failed")) {
-      detected(change.node(), change.nanos());
-    }
   }
 
-  private void detected(Node node, long nanos) {
-    var kill = killed.remove(node.name());
-    if (kill != null) {
-      long took = TimeUnit.NANOSECONDS.toMillis(nanos - kill);
-      detection = Map.of("node", node.name(), "kind", "killed", "took", took);
+  /** Measures the first failure that a kill or a cut has caused. */
+  private void detected(String node, long nanos) {
+    var outage = kills.remove(node);
+    if ((outage == null || !outage.includes(nanos)) && cut != null && cut.includes(nanos)) {
+      outage = cut;
+      cut = null;
+    }
+    if (outage != null && outage.includes(nanos)) {
+      long took = TimeUnit.NANOSECONDS.toMillis(nanos - outage.from());
+      detection = Map.of("node", node, "kind", outage.kind(), "took", took);
     }
   }
 

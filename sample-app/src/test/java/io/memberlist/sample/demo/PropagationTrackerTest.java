@@ -54,7 +54,13 @@ class PropagationTrackerTest {
 
   /** As a page gets it. */
   private String stories(Views views) {
-    return new UiHub(views, recorders, new PageHead("", false), () -> JOINED, Clock.systemUTC(), 1)
+    return new UiHub(
+            views,
+            recorders,
+            new PageHead("", false, null, null),
+            () -> JOINED,
+            Clock.systemUTC(),
+            1)
         .stateJson("a");
   }
 
@@ -212,6 +218,22 @@ class PropagationTrackerTest {
     }
 
     assertThat(look(views)).contains("what=n199 failed");
+  }
+
+  @Test
+  void aFailureAfterARestartIsMeasuredFromTheCutThatCausedIt() {
+    var views = views(List.of(), "a", "b");
+    ahead.set(TimeUnit.SECONDS.toNanos(-36));
+    later.killed("c");
+    later.restarted("c");
+    ahead.set(TimeUnit.SECONDS.toNanos(-6));
+    later.cut();
+    recorders.of("a").notifyLeave(failed("c"));
+
+    var detection = (Map<?, ?>) later.update(views, recorders).get("detection");
+
+    assertThat(detection.get("kind")).isEqualTo("cut");
+    assertThat((Long) detection.get("took")).isBetween(6_000L, 35_000L);
   }
 
   @Test

@@ -58,12 +58,6 @@ final class SampleProcess implements AutoCloseable {
     return jar;
   }
 
-  /** The first process, on a host of its own instead of this machine's usual addresses. */
-  static SampleProcess first(String host) {
-    return new SampleProcess(
-        host, List.of("--server.address=" + host, "--memberlist.bind-addr=" + host));
-  }
-
   /**
    * What {@code sample-app/README.md} or {@code docs/go-peers.md} says, with another loopback
    * address instead of 127.0.0.1, so that nobody else's ports are in the way.

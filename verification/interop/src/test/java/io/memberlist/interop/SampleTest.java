@@ -38,11 +38,10 @@ class SampleTest {
 
   @Test
   void threeProcessesAreOneClusterAndNoticeWhoLeavesAndWhoDies() {
-    var first = start(SampleProcess.first(host));
+    var first = start(SampleProcess.fromPages(host, "--sample.demo-nodes=0 --spring"));
     var second = start(SampleProcess.fromPages(host, "app.jar --server.port=8081"));
     var third = start(SampleProcess.fromPages(host, "app.jar --server.port=8082"));
-    var all =
-        Set.of(first.name(), second.name(), third.name(), "demo-1", "demo-2", "demo-3", "demo-4");
+    var all = Set.of(first.name(), second.name(), third.name());
 
     for (var process : List.of(first, second, third)) {
       Await.until(
@@ -55,7 +54,7 @@ class SampleTest {
     Await.until(
         "all pages show the same",
         () -> first.page().equals(second.page()) && first.page().equals(third.page()));
-    assertThat(first.page()).hasSize(7).allMatch(member -> member.endsWith(" ALIVE"));
+    assertThat(first.page()).hasSize(3).allMatch(member -> member.endsWith(" ALIVE"));
 
     var leaving = third.name();
     third.terminate();

@@ -1,0 +1,242 @@
+package io.memberlist.sample.browser;
+
+import static java.util.stream.Collectors.toCollection;
+import static java.util.stream.Collectors.toMap;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.memberlist.sample.Sample;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.openqa.selenium.interactions.Actions;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The demo's controls, one after another. Choose other clicks with {@code -Dseed} and {@code
+ * -Dclicks}.
+ */
+@ExtendWith(SharedBrowser.class)
+class AnyOrderTest {
+
+  private static final JsonMapper JSON = new JsonMapper();
+
+  private static final String PICTURE =
+      """
+      const states = { dead: 'DEAD', suspect: 'SUSPECT', left: 'LEFT' };
+      return Object.fromEntries([...document.querySelectorAll('.node')].map((e) => [e.dataset.name, states[e.classList[1]] ?? 'ALIVE']));\
+      """;
+
+  private static final String TABLE =
+      """
+      const states = { Missing: 'DEAD', Suspected: 'SUSPECT', Left: 'LEFT', Alive: 'ALIVE' };
+      return Object.fromEntries([...document.querySelectorAll('#members tbody tr')]
+        .map((e) => [e.querySelector('.row').textContent, states[e.querySelector('.state').textContent.trim()] ?? 'other']));\
+      """;
+
+  private static final String PRICES =
+      """
+      return Object.fromEntries([...document.querySelectorAll('#demo-price tbody tr')].map((e) => [e.dataset.name, e.querySelector('.price').textContent]));\
+      """;
+
+  private Sample sample;
+  private int cents = 420;
+
+  @BeforeEach
+  void start(Browser browser) {
+    sample =
+        Sample.start(
+            "sample-1", "--sample.demo-nodes=4", "--memberlist.gossip-to-the-dead-time=5s");
+    browser.screen(1280, 800, Browser.STILL);
+    browser.go(sample.url());
+    browser.awaitVerdict("5 members, all healthy");
+    browser.awaitControls();
+  }
+
+  @AfterEach
+  void stop() {
+    sample.close();
+  }
+
+  @Test
+  void afterRandomClicksThePageAgreesWithTheEndpoint(Browser browser) {
+    long seed = Long.getLong("seed", 1);
+    var random = new Random(seed);
+    var clicks = new ArrayList<String>();
+    for (int i = 0; i < Integer.getInteger("clicks", 10); i++) {
+      var possible = possibleClicks();
+      clicks.add(possible.get(random.nextInt(possible.size())).apply(random));
+      click(browser, clicks.get(i));
+      settle(browser, "seed " + seed + ", after " + clicks);
+    }
+    if (demo().hasNonNull("cut")) {
+      click(browser, "heal");
+      settle(browser, "seed " + seed + ", after " + clicks + " and healing");
+    }
+  }
+
+  /** Each kind of click is equally likely, however many members there are. */
+  private List<Function<Random, String>> possibleClicks() {
+    var clicks = new ArrayList<Function<Random, String>>();
+    var network = demo().hasNonNull("cut") ? "heal" : "cut";
+    Stream.of("add", "price", "event", "tags", network).forEach(each -> clicks.add(random -> each));
+    var running = nodes("running");
+    running.remove("sample-1");
+    var stopped = nodes("killed|left");
+    for (var command : List.of("kill", "leave", "pause", "price", "send", "start", "start")) {
+      var members = List.copyOf(command.equals("start") ? stopped : running);
+      if (!members.isEmpty()) {
+        clicks.add(random -> command + " " + members.get(random.nextInt(members.size())));
+      }
+    }
+    return clicks;
+  }
+
+  private void click(Browser browser, String click) {
+    var words = click.split(" ", -1);
+    int commands = commandsGiven();
+    if (words.length == 1) {
+      browser.command(click);
+    } else if (browser.all(".node[data-name=" + words[1] + "]").isEmpty()
+        && words[0].equals("start")) {
+      browser.await(
+          () -> browser.content(".more-commands").contains("Start " + words[1] + " again"));
+      browser.script(
+          "[...document.querySelectorAll('[data-command=start]')].find((e) => e.textContent.includes(arguments[0] + ' ')).click()",
+          words[1]);
+    } else if (browser.all(".node[data-name=" + words[1] + "]").isEmpty()) {
+      return; // It runs beyond the cut, and this side does not know it.
+    } else {
+      browser.command(words[0], words[1]);
+    }
+    cents += words[0].equals("price") ? 10 : 0;
+    browser.await(
+        () -> commandsGiven() > commands || (click.equals("tags") && nodes("running").size() == 1));
+  }
+
+  /** Returns the number of the timeline's latest command. */
+  private int commandsGiven() {
+    return json("/state")
+        .path("log")
+        .valueStream()
+        .filter(entry -> entry.path("k").asString().equals("control"))
+        .mapToInt(entry -> entry.path("q").asInt())
+        .max()
+        .orElse(0);
+  }
+
+  private void settle(Browser browser, String history) {
+    await(history)
+        .atMost(Duration.ofSeconds(90))
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(300))
+        .untilAsserted(() -> assertAgreement(browser));
+    browser.assertQuiet();
+  }
+
+  private void assertAgreement(Browser browser) {
+    var endpoint = json("/actuator/memberlist");
+    var states = new TreeMap<String, String>();
+    endpoint.path("missing").forEach(each -> states.put(each.path("name").asString(), "DEAD"));
+    endpoint
+        .path("members")
+        .forEach(each -> states.put(each.path("name").asString(), each.path("state").asString()));
+    var alive = states.keySet().stream().filter(name -> states.get(name).equals("ALIVE")).toList();
+    var cut = demo().path("cut");
+    var reachable = nodes("running|paused");
+    cut.path(1).forEach(name -> reachable.remove(name.asString()));
+    assertThat(nodes("paused")).isEmpty();
+    assertThat(alive).containsExactlyElementsOf(reachable);
+    assertThat(states).doesNotContainValue("SUSPECT");
+
+    assertThat(browser.script(PICTURE)).as("picture").isEqualTo(states);
+    assertThat(browser.script(TABLE)).as("table").isEqualTo(states);
+    int missing = Collections.frequency(states.values(), "DEAD");
+    var headline =
+        missing > 0
+            ? alive.size() + " of " + (alive.size() + missing) + " here"
+            : alive.size() > 1 ? alive.size() + " members, all healthy" : "Alone";
+    assertThat(browser.text("#verdict-text"))
+        .containsAnyOf(
+            headline, "comes and goes", cut.isEmpty() ? headline : "groups do not see each other");
+    if (cut.isEmpty()) {
+      var price = String.format(Locale.ROOT, "€%.2f", cents / 100.0);
+      assertThat(browser.script(PRICES))
+          .isEqualTo(alive.stream().collect(toMap(name -> name, name -> price)));
+    }
+  }
+
+  @Test
+  void aCutIsToldOnceAndANewMemberReplacesNobody(Browser browser) {
+    browser.await(() -> browser.text("#demo-job tbody").contains("demo-"));
+    var holder = browser.text("#demo-job b");
+    var others = nodes("running");
+    others.removeAll(Set.of(holder, "sample-1"));
+    var groups = List.of(List.of("sample-1", holder), others);
+    sample.command("PUT", "/demo/cut", JSON.writeValueAsString(Map.of("groups", groups)));
+    browser.await(() -> browser.text("#story").contains("Both sides run the job"));
+    browser.await(() -> browser.all(".node.dead").size() == 3);
+
+    browser.command("add");
+    browser.await(() -> !json("/actuator/memberlist/instances").path("replaced").isEmpty());
+    lookFrom(browser, holder);
+    click(browser, "price");
+    lookFrom(browser, "sample-1");
+    for (int runs = 0; runs < 2; runs++) {
+      var last = browser.text("#demo-job time");
+      browser.await(() -> !browser.text("#demo-job time").equals(last));
+    }
+
+    assertThat(browser.all(".node.dead")).hasSize(3);
+    assertThat(browser.content("#story .feed"))
+        .containsOnlyOnce("Both sides run the job")
+        .containsOnlyOnce("raised the price")
+        .doesNotContain("runs the job now");
+    assertThat(browser.text("#dismiss"))
+        .contains("DELETE /actuator/memberlist/members?name=demo-", "access=unrestricted");
+
+    new Actions(browser.driver())
+        .click(browser.all("[data-command=heal]").get(0))
+        .pause(100)
+        .click()
+        .perform();
+    settle(browser, "after a double click on heal");
+    assertThat(demo().hasNonNull("cut")).isFalse();
+  }
+
+  private static void lookFrom(Browser browser, String member) {
+    browser.command("look", member);
+    browser.await(() -> browser.row(member).contains("this node"));
+  }
+
+  private TreeSet<String> nodes(String statuses) {
+    return demo()
+        .path("nodes")
+        .valueStream()
+        .filter(node -> node.path("status").asString().matches(statuses))
+        .map(node -> node.path("name").asString())
+        .collect(toCollection(TreeSet::new));
+  }
+
+  private JsonNode demo() {
+    return json("/demo");
+  }
+
+  private JsonNode json(String path) {
+    return JSON.readTree(sample.get(path).body());
+  }
+}
