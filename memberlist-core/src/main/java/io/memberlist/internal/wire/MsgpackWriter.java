@@ -1,5 +1,6 @@
 package io.memberlist.internal.wire;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -26,22 +27,37 @@ final class MsgpackWriter {
   private static final int MAX_FIXED_MAP = 15;
   private static final int MIN_FIXED_INT = -32;
   private static final int INITIAL_CAPACITY = 256;
+  private static final int LARGE_BYTES = 4096;
   private static final int MAX_RETAINED_CAPACITY = 64 * 1024;
 
   private byte[] buffer = new byte[INITIAL_CAPACITY];
   private int length;
 
+  /**
+   * The first large value, such as a channel's batch, and its position. It bypasses the buffer, so
+   * that it is copied only once.
+   */
+  private byte @Nullable [] large;
+
+  private int largeAt;
+
   /** Empties the buffer, and shrinks it if a large push/pull has grown it. */
   MsgpackWriter clear() {
     length = 0;
+    large = null;
     if (buffer.length > MAX_RETAINED_CAPACITY) {
       buffer = new byte[INITIAL_CAPACITY];
     }
     return this;
   }
 
-  /** Appends bytes that are not msgpack, such as user state. */
+  /** Appends bytes that are not msgpack. They must not change until {@link #toByteArray}. */
   MsgpackWriter raw(byte[] bytes) {
+    if (large == null && bytes.length > LARGE_BYTES) {
+      large = bytes;
+      largeAt = length;
+      return this;
+    }
     ensureCapacity(bytes.length);
     System.arraycopy(bytes, 0, buffer, length, bytes.length);
     length += bytes.length;
@@ -100,7 +116,14 @@ final class MsgpackWriter {
   }
 
   byte[] toByteArray() {
-    return Arrays.copyOf(buffer, length);
+    if (large == null) {
+      return Arrays.copyOf(buffer, length);
+    }
+    return ByteBuffer.allocate(Math.addExact(length, large.length))
+        .put(buffer, 0, largeAt)
+        .put(large)
+        .put(buffer, largeAt, length - largeAt)
+        .array();
   }
 
   /** Writes a format byte, followed by the low {@code count} bytes of the number, big-endian. */

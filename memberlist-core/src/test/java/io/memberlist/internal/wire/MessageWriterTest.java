@@ -22,6 +22,18 @@ class MessageWriterTest {
 
   private final MessageWriter writer = new MessageWriter();
 
+  @Test
+  void largeValuesKeepTheirPlacesAndDoNotOutliveTheirMessage() {
+    var first = "a".repeat(5000);
+    var second = "b".repeat(5000);
+    var out = new MsgpackWriter();
+
+    Stream.of("<", first, "|", second, ">").forEach(text -> out.raw(text.getBytes(US_ASCII)));
+
+    assertThat(out.toByteArray()).asString(US_ASCII).isEqualTo("<" + first + "|" + second + ">");
+    assertThat(out.clear().type(7).toByteArray()).containsExactly(7);
+  }
+
   static Stream<Arguments> examples() {
     return Stream.of(
         Arguments.of(
