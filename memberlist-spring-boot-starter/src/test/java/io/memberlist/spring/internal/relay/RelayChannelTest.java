@@ -11,6 +11,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -64,8 +66,9 @@ class RelayChannelTest implements RelayChannel.Receiver {
     second.close();
   }
 
-  @Test
-  void anInstanceThatHasLeftDoesNotWarnOfASenderThatStopsLater(CapturedOutput log) {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anInstanceThatHasLeftDoesNotWarnOfASenderThatStopsLater(boolean killed, CapturedOutput log) {
     var second = open("node-2");
     open("node-1").send(new byte[1], "a message");
     cluster.advance(ofSeconds(1));
@@ -73,10 +76,14 @@ class RelayChannelTest implements RelayChannel.Receiver {
     cluster.node("node-2").memberlist().leave(ofSeconds(5));
     cluster.advance(ofSeconds(10));
     cluster.node("node-1").memberlist().leave(ofSeconds(5));
-    cluster.node("node-1").memberlist().shutdown();
+    if (killed) {
+      cluster.node("node-1").kill();
+    } else {
+      cluster.node("node-1").memberlist().shutdown();
+    }
     cluster.advance(ofSeconds(30));
 
-    assertThat(lost("node-2", "gap")).isOne();
+    assertThat(lost("node-2", "gap")).isEqualTo(killed ? 1 : 0);
     assertThat(log.getOut()).doesNotContainPattern("WARN.*Test relay");
     second.close();
   }
