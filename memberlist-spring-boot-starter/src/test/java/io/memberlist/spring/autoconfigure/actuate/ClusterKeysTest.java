@@ -84,6 +84,7 @@ class ClusterKeysTest {
     await().until(() -> a.memberlist().missing().size() + b.memberlist().missing().size() == 2);
     assertRefused(b.post(PATH, BODY), 409, "Member 'c' is missing");
     assertThat(b.delete("/actuator/memberlist/members/c").status()).isEqualTo(204);
+    await().until(() -> a.memberlist().missing().isEmpty());
 
     var aside = Files.move(file, folder.resolve("aside"));
     assertRefused(b.post(PATH, BODY), 409, "Member 'a' cannot save its keyring");

@@ -39,7 +39,7 @@ const COLUMNS = [
   { id: 's', head: 'State', by: (row) => row.order, cell: (row) => marked(row.tone, row.word) },
   { id: 'version', head: 'Version', network: false, label: 'version', kind: 'version', by: ({ one }) => one?.version ?? '', cell: ({ one }) => safe(one?.version ?? '–') },
   { id: 'events', head: 'Events waiting', network: false, label: 'events waiting', by: ({ one }) => one?.events?.waiting ?? -1, cell: events },
-  { id: 'a', head: 'Address', network: true, kind: 'mono', by: ({ m }) => m.a, cell: ({ m }) => m.a },
+  { id: 'a', head: 'Address', network: true, kind: 'mono address', by: ({ m }) => m.a, cell: ({ m }) => m.a },
   { id: 'c', head: 'Since', label: 'since', kind: 'brief', by: ({ m }) => m.c, cell: ({ m }, state) => age(now(state) - m.c) },
   { id: 'rtt', head: 'Ping ms', network: true, label: 'ping ms', kind: 'number', by: ({ m }) => m.rtt ?? Infinity, cell: ({ m }) => m.rtt?.toFixed(2) ?? '–' },
   { id: 'h', head: 'Health', network: true, label: 'health', kind: 'number', by: ({ m }) => m.h ?? Infinity, cell: ({ m }) => healthy(m.h) },
