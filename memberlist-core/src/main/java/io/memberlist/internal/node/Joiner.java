@@ -112,7 +112,7 @@ public final class Joiner {
       localNode.rejoiner.tryMembersThatLeft(left);
       if (entries.isEmpty()) {
         if (left.isEmpty()) {
-          localNode.rejoiner.seedSearch.onJoinFailed();
+          localNode.rejoiner.seedSearch.onSeedsMissing();
         }
         return CompletableFuture.completedFuture(new JoinResult(0, 0, List.of()));
       }
@@ -125,7 +125,7 @@ public final class Joiner {
                 if (failure == null) {
                   report(last);
                   if (last.others() == 0 && !last.failures().isEmpty()) {
-                    localNode.rejoiner.seedSearch.onJoinFailed();
+                    localNode.rejoiner.seedSearch.onSeedsMissing();
                   }
                 }
               });

@@ -82,9 +82,13 @@ final class Rejoiner {
 
   /** Runs a regular round, with a lost member if one is given. Blocks while seeds are resolved. */
   CompletableFuture<?> rejoin(@Nullable Address lost) {
-    var missing = findMissing(seeds(), ADDRESSES_PER_ROUND);
+    var before = lastSeeds();
+    var seeds = seeds();
+    var missing = findMissing(seeds, ADDRESSES_PER_ROUND);
     if (missing.anyMember) {
       seedSearch.onFindable();
+    } else if (!before.containsAll(seeds)) {
+      seedSearch.onSeedsMissing();
     }
     var addresses = new LinkedHashSet<>(missing.addresses);
     var unverified = new HashSet<>(missing.formerMembers);

@@ -96,8 +96,11 @@ final class SeedSearch {
     search();
   }
 
-  /** Starts the search after a join that had no seeds, or reached no other node through them. */
-  synchronized void onJoinFailed() {
+  /**
+   * Starts the search after a join that has reached no other node, or when the source names new
+   * seeds while none leads to this cluster.
+   */
+  synchronized void onSeedsMissing() {
     if (localNode.config().rejoin().enabled()) {
       search();
     }

@@ -17,6 +17,7 @@ import io.memberlist.simulator.network.NetworkObserver;
 import io.memberlist.simulator.network.StreamFailure;
 import io.memberlist.simulator.node.SimNode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -223,6 +224,24 @@ class SeedRestartTest {
 
     cluster.awaitConverged(ofSeconds(found));
     assertThat(calls.get()).as("20 in the first minute, and the regular rounds").isLessThan(34);
+  }
+
+  @Test
+  void aSeedThatTheSourceNamesOnlyAfterItHasGoneIsFoundInTwoSeconds() {
+    var cluster = SimCluster.of(1).nodes(2).improved().off();
+    var named = new ArrayList<String>();
+    cluster.node(1).reconfigure(config -> config.rejoinSeeds(() -> named));
+    cluster.startAll();
+    cluster.node(0).join(cluster.node(1));
+    cluster.awaitConverged(FOUND);
+    var seed = end(cluster, Ending.LEAVE);
+    cluster.run(ofMinutes(3));
+
+    named.add(seed.address().toString());
+    cluster.run(ofSeconds(45));
+    seed.start();
+
+    assertFound(cluster, seed);
   }
 
   @Test

@@ -19,8 +19,10 @@ import io.memberlist.simulator.time.SimRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -67,6 +69,9 @@ class RestartCampaignTest {
     /** The joins and ends that each observer has heard, by the life that they concern. */
     private final Map<Life, Map<Life, List<MemberEvent.Kind>>> heard = new HashMap<>();
 
+    /** A node that has started while the source failed cannot search until it has answered. */
+    private final Set<Life> knowSeed = new HashSet<>();
+
     private long sourceFailsUntil;
 
     Run(long number) {
@@ -74,7 +79,8 @@ class RestartCampaignTest {
       cluster = SimCluster.of(number).nodes(2 + random.nextInt(7)).improved().withoutHash().off();
       seed = cluster.node(0);
       for (var node : cluster.nodes()) {
-        node.reconfigure(config -> config.delegate(lifeOf(node)).rejoinSeeds(this::askSource));
+        node.reconfigure(
+            config -> config.delegate(lifeOf(node)).rejoinSeeds(() -> askSource(node)));
       }
       cluster.network().conditions(LinkConditions.DEFAULT.withLoss(0.01 * random.nextInt(2)));
       cluster.observe(this);
@@ -96,10 +102,11 @@ class RestartCampaignTest {
       return cluster.clock().now() < sourceFailsUntil;
     }
 
-    private List<String> askSource() {
+    private List<String> askSource(SimNode node) {
       if (sourceFails()) {
         throw new IllegalStateException("the registry is down");
       }
+      knowSeed.add(Life.of(node));
       return List.of(seed.hostName());
     }
 
@@ -141,12 +148,17 @@ class RestartCampaignTest {
 
     private void start(SimNode node) {
       node.start();
-      node.join(sourceFails() ? List.of() : askSource(), ofSeconds(10));
+      node.join(sourceFails() ? List.of() : askSource(node), ofSeconds(10));
     }
 
     private void startSeed() {
+      boolean known = knowSeed.containsAll(cluster.running().stream().map(Life::of).toList());
       start(seed);
-      cluster.runUntil(() -> seed.view().numMembers() > 1, SEED_FOUND);
+      if (known) {
+        cluster.runUntil(() -> seed.view().numMembers() > 1, SEED_FOUND);
+      } else {
+        cluster.run(Duration.ofNanos(Math.max(0, sourceFailsUntil - cluster.clock().now())));
+      }
     }
 
     private void end(SimNode node) {
