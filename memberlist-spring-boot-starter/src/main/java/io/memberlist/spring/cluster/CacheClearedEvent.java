@@ -9,7 +9,10 @@ import org.springframework.context.ApplicationEvent;
  * listener can load the cache again. Listeners run one at a time on a thread of their own, so a
  * slow one delays neither evictions nor cluster events.
  *
- * <p>It is not published for a clear that the application asks for, here or on another instance.
+ * <p>It is also published with {@link Gap.Cause#NOT_OPEN} if a cache that loads missing entries
+ * held any when the node started, and with {@link Gap.Cause#DROPPED} if another instance has
+ * evicted more keys than it could keep. It is not published for a clear that the application asks
+ * for, here or on another instance.
  *
  * <p>The failure of an instance of <em>another</em> application clears the caches only in two
  * cases. Either that instance has evicted from a cache that both applications share, or this

@@ -347,7 +347,11 @@ class CacheChangesTest {
     prices.readResolved("tea");
     prices.jcacheRead("rum");
     prices.putInManager("no");
-    everyCache().forEach(cache -> cache.put("tea", "price"));
+    for (var cache : everyCache()) {
+      if (cache.get("gin") == null) {
+        cache.put("gin", "price");
+      }
+    }
     manager("caffeine").getCache("unshared").evict("tea");
 
     assertThat(sent).isEmpty();
@@ -407,8 +411,8 @@ class CacheChangesTest {
   @Test
   void aReceivedEvictionReachesEveryCacheAndIsNotSentOn() {
     prices.readResolved("tea");
-    everyCache().forEach(cache -> cache.put("tea", "price"));
-    everyCache().forEach(cache -> cache.put("rum", "price"));
+    everyCache().forEach(cache -> cache.putIfAbsent("tea", "price"));
+    everyCache().forEach(cache -> cache.putIfAbsent("rum", "price"));
 
     receive(TEA);
 
@@ -423,7 +427,7 @@ class CacheChangesTest {
     var key = new SimpleKey(new Sku("tea", DayOfWeek.MONDAY), 1);
     var eviction = new ArrayList<Eviction>();
     var sender = new SharedCaches(Set.of("prices"), eviction::add);
-    ((Cache) sender.intercept(new ConcurrentMapCache("prices"))).evict(key);
+    ((Cache) sender.intercept(new ConcurrentMapCache("prices"), "bean")).evict(key);
     var store = ((CaffeineCache) manager("caffeine").getCache("prices")).getNativeCache();
     store.put(key, "price");
     store.put("rum", "price");

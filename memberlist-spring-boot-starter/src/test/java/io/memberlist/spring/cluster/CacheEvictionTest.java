@@ -101,7 +101,7 @@ class CacheEvictionTest {
 
   private static void fill(TestApplication application, Object... keys) {
     for (var key : keys) {
-      cache(application, "prices").put(key, "price");
+      cache(application, "prices").putIfAbsent(key, "price");
     }
   }
 
@@ -495,8 +495,9 @@ class CacheEvictionTest {
       await().until(() -> output.toString().contains("Cleared cache 'prices'"));
       assertThat(clears.count()).isOne();
       assertThat(has(alone, "A-2")).isFalse();
-      var counts = alone.context().getBean(ClusterEvents.class).counts();
-      assertThat(counts.get(ClusterEventCounts.Outcome.DROPPED)).isEqualTo(10_001);
+      var meters = alone.context().getBean(MeterRegistry.class);
+      assertThat(meters.get("memberlist.cache.overflows").functionCounter().count()).isOne();
+      assertThat(output).containsOnlyOnce("More than 10000 evictions from cache 'prices'");
 
       alone.memberlist().shutdown();
       cache(alone, "prices").evict("A-3");

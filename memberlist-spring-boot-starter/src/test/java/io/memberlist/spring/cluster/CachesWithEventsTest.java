@@ -33,6 +33,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
@@ -121,6 +122,12 @@ class CachesWithEventsTest {
     @Transactional
     @CacheEvict("prices")
     public void change(String sku) {
+      publisher.publish(new Repriced(sku));
+    }
+
+    @Transactional(propagation = Propagation.REQUIRES_NEW)
+    @CacheEvict("prices")
+    public void changeApart(String sku) {
       publisher.publish(new Repriced(sku));
     }
 
@@ -218,6 +225,24 @@ class CachesWithEventsTest {
         await().until(() -> prices.history.contains("evicted " + sku));
       }
       assertThat(output).containsOnlyOnce("A cluster event of a was delivered before");
+    }
+  }
+
+  @Test
+  void anInnerTransactionsEvictionPrecedesItsEventAndFollowsTheOuterCommit() {
+    try (var a = start(CommitsFirst.class, "a");
+        var b = join(a, "")) {
+      var history = shop(b).prices.history;
+
+      new TransactionTemplate(new NoDatabase())
+          .executeWithoutResult(
+              status -> {
+                a.context().getBean(Changes.class).changeApart("tea");
+                await().until(() -> history.contains("heard tea"));
+              });
+
+      await().until(() -> history.size() == 3);
+      assertThat(history).containsExactly("evicted tea", "heard tea", "evicted tea");
     }
   }
 

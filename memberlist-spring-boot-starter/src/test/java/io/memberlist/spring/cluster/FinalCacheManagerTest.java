@@ -307,15 +307,29 @@ class FinalCacheManagerTest extends EvictingContext {
     public void own(Changed event) {}
   }
 
-  @ParameterizedTest
-  @ValueSource(classes = {Inheriting.class, Mixed.class})
-  void anInheritedListenerRunsOnceAndHiddenOnesAreReported(Class<?> type, CapturedOutput output) {
-    start(Calls.class, type);
+  @Test
+  void anInheritedListenerRunsOnce() {
+    start(Calls.class, Inheriting.class);
 
     context.publishEvent(new Changed("tea"));
 
     assertThat(context.getBean(Calls.class).all).containsExactly("tea");
-    assertThat(output.getOut().contains("methods are not called")).isEqualTo(type == Mixed.class);
+  }
+
+  @Test
+  void aListenerThatWouldNeverBeCalledStopsTheStartup() {
+    assertThatThrownBy(() -> start(Calls.class, Mixed.class))
+        .hasMessageContaining("methods are not called. Move them to another bean");
+  }
+
+  @Test
+  void afterTheStartupItIsOnlyLogged(CapturedOutput output) {
+    context.registerBean("late", Mixed.class, it -> it.setScope("prototype"));
+    context.registerBean(Calls.class);
+    start(Inheriting.class);
+
+    assertThat(context.getBean("late")).isNotNull();
+    assertThat(output).contains("methods are not called");
   }
 
   record Listed(List<Extended> managers) {}

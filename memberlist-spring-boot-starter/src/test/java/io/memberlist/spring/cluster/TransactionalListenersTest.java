@@ -58,10 +58,12 @@ class TransactionalListenersTest {
     void named() {}
 
     @TransactionalEventListener
-    void received(ReceivedClusterEvent<Restocked> event) {}
-
-    @TransactionalEventListener
     void parent(Change event) {}
+  }
+
+  static class NeverRun {
+    @TransactionalEventListener
+    void received(ReceivedClusterEvent<Restocked> event) {}
 
     @TransactionalEventListener
     void missed(ClusterEventsMissedEvent event) {}
@@ -97,8 +99,19 @@ class TransactionalListenersTest {
                 assertThat(output)
                     .containsOnlyOnce(WARNING)
                     .contains(
-                        ": Skipped.composed, Skipped.missed, Skipped.named, Skipped.parent,"
-                            + " Skipped.plain, Skipped.received. Use @EventListener"));
+                        ": Skipped.composed, Skipped.named, Skipped.parent,"
+                            + " Skipped.plain. Use @EventListener"));
+  }
+
+  @Test
+  void oneThatCanNeverRunStopsTheStartup() {
+    runner
+        .withBean(NeverRun.class)
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasMessageContaining(": NeverRun.missed, NeverRun.received. Use @Event"));
   }
 
   @Test

@@ -15,8 +15,14 @@ import io.memberlist.spring.internal.status.CacheStatus;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.test.TestApplication;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.lang.ref.WeakReference;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -309,6 +315,91 @@ class WhichCachesTest {
             "The caches [later] are left out",
             "list all caches in",
             "except those that must never be emptied");
+  }
+
+  private static CacheManager managerOfUnknownCacheOver(Object store) {
+    var manager = new SimpleCacheManager();
+    Cache cache =
+        new NoOpCache("own") {
+          @Override
+          public Object getNativeCache() {
+            return store;
+          }
+        };
+    manager.setCaches(List.of(cache));
+    return manager;
+  }
+
+  @Test
+  void anUnknownCacheStopsTheStartupOnlyIfItIsCertainToGoStale() {
+    var enabled = runner.withPropertyValues(ENABLED);
+    var local =
+        enabled.withBean(
+            CacheManager.class, () -> managerOfUnknownCacheOver(new ConcurrentHashMap<>()));
+
+    local.run(it -> assertThat(it).getFailure().hasMessageContaining("[own] are left out"));
+    for (var remedy : List.of("caches", "exclude")) {
+      local
+          .withPropertyValues("memberlist.cache-eviction." + remedy + "=own")
+          .run(it -> assertThat(it).hasNotFailed());
+    }
+    enabled
+        .withBean(CacheManager.class, () -> managerOfUnknownCacheOver("a remote store"))
+        .run(it -> assertThat(it).hasNotFailed());
+  }
+
+  @Test
+  @Tag("boot")
+  void aRemovedCacheGoesWithItsMeters() {
+    try (var alone = TestApplication.startWithoutWeb(List.of(Dynamic.class), ENABLED)) {
+      var manager = alone.context().getBean(CaffeineCacheManager.class);
+      var meters = alone.context().getBean(MeterRegistry.class);
+      var store = new WeakReference<>(manager.getCache("tenant").getNativeCache());
+      assertThat(meters.getMeters()).anyMatch(it -> "tenant".equals(it.getId().getTag("cache")));
+
+      manager.removeCache("tenant");
+
+      assertThat(meters.getMeters()).noneMatch(it -> "tenant".equals(it.getId().getTag("cache")));
+      await()
+          .until(
+              () -> {
+                System.gc();
+                return store.get() == null;
+              });
+    }
+  }
+
+  static class Second {
+    @Bean(defaultCandidate = false)
+    CacheManager second() {
+      return new ConcurrentMapCacheManager();
+    }
+  }
+
+  @Test
+  @Tag("boot")
+  void aResetClearsOneManagersCachesOnTheOthersAndTheEndpointClearsAll() throws Exception {
+    List<Class<?>> sources = List.of(Dynamic.class, Second.class);
+    var exposed = "management.endpoints.web.exposure.include=caches";
+    try (var a = TestApplication.start(sources, ENABLED, exposed, "memberlist.name=a");
+        var b =
+            TestApplication.startWithoutWeb(
+                sources, ENABLED, "memberlist.name=b", "memberlist.join.seeds=" + a.seed())) {
+      await().until(() -> a.memberlist().numMembers() == 2);
+      var first = b.context().getBean("cacheManager", CacheManager.class).getCache("prices");
+      var second = b.context().getBean("second", CacheManager.class).getCache("stock");
+      List.of(first, second).forEach(cache -> cache.put("tea", 1));
+
+      a.context().getBean(CaffeineCacheManager.class).resetCaches();
+      await().until(() -> first.get("tea") == null);
+      assertThat(second.get("tea")).isNotNull();
+
+      var address = URI.create("http://127.0.0.1:" + a.port() + "/actuator/caches");
+      var request = HttpRequest.newBuilder(address).DELETE().build();
+      var response = HttpClient.newHttpClient().send(request, BodyHandlers.discarding());
+      assertThat(response.statusCode()).isEqualTo(204);
+      await().until(() -> second.get("tea") == null);
+    }
   }
 
   @Test

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.spring.test.AutoConfigureMemberlist;
 import io.memberlist.spring.test.TestCluster;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import javax.cache.annotation.CacheKey;
@@ -38,6 +38,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -122,22 +123,13 @@ class EvictionsInTransactionsTest {
 
   /** Spring's advice for caches is usually outside that for transactions, but may be inside. */
   record Case(
-      Store store, Caller caller, Propagation propagation, boolean commits, boolean evictsInside) {
-
-    /** The manual's limit: with two managers, an eviction waits only for the inner transaction. */
-    boolean evictsInTransactionOfOtherManager() {
-      return store == Store.OF_CALLER_UNDER_SECOND_MANAGER
-          && caller == Caller.COMMITS
-          && evictsInside
-          && Set.of(Propagation.REQUIRED, Propagation.REQUIRES_NEW, Propagation.NESTED)
-              .contains(propagation);
-    }
-  }
+      Store store, Caller caller, Propagation propagation, boolean commits, boolean evictsInside) {}
 
   private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
   private final JdbcTemplate first = new JdbcTemplate(new DriverManagerDataSource(url));
   private final JdbcTemplate second = new JdbcTemplate(new DriverManagerDataSource(url));
   private final JdbcTemplate outside = new JdbcTemplate(new DriverManagerDataSource(url));
+  private final Map<JdbcTemplate, PlatformTransactionManager> managers = new HashMap<>();
   private TestCluster cluster;
   private Cache here;
   private Cache there;
@@ -198,20 +190,32 @@ class EvictionsInTransactionsTest {
     var calling = cluster.startInstance("transaction-aware=" + aware);
     here = calling.bean(CacheManager.class).getCache("prices");
     there = other.getCache("prices");
+    for (var database : List.of(first, second)) {
+      var manager = new DataSourceTransactionManager(database.getDataSource());
+      calling.context().getBeanFactory().initializeBean(manager, "transactionManager");
+      managers.put(database, manager);
+    }
 
     assertThat(evictions(calling.bean(Prices.class)))
         .allSatisfy(
             (name, eviction) ->
                 assertThat(cases().stream().filter(each -> onlyTheOtherIsStale(each, eviction)))
                     .as(name)
-                    .allMatch(Case::evictsInTransactionOfOtherManager)
-                    .as("the limit, which shows that %s can be found stale", name)
-                    .isNotEmpty());
+                    .isEmpty());
+    assertThat(cases())
+        .as("a change without an eviction, which shows that the other can be found stale")
+        .anyMatch(each -> onlyTheOtherIsStale(each, afterwards(this::emptyHere)));
+  }
+
+  private void emptyHere() {
+    ((Map<?, ?>) here.getNativeCache()).clear();
   }
 
   private boolean onlyTheOtherIsStale(Case row, Consumer<Runnable> eviction) {
-    here.put(KEY, committedPrice());
-    there.put(KEY, committedPrice());
+    for (var cache : List.of(here, there)) {
+      ((Map<?, ?>) cache.getNativeCache()).clear();
+      cache.putIfAbsent(KEY, committedPrice());
+    }
     newPrice++;
     try {
       if (row.caller == Caller.HAS_NO_TRANSACTION) {
@@ -226,6 +230,7 @@ class EvictionsInTransactionsTest {
     } catch (IllegalTransactionStateException | UnexpectedRollbackException e) {
       // MANDATORY or NEVER has refused the call, or the method has rolled its caller back.
     }
+    cluster.advance(ofMillis(500)); // A second clear waits for the first one's cooldown.
     return readThere() != committedPrice()
         && here.get(KEY, this::committedPrice) == committedPrice();
   }
@@ -258,10 +263,9 @@ class EvictionsInTransactionsTest {
     readThere();
   }
 
-  private static void transaction(
+  private void transaction(
       JdbcTemplate database, Propagation propagation, boolean commits, Runnable body) {
-    var template =
-        new TransactionTemplate(new DataSourceTransactionManager(database.getDataSource()));
+    var template = new TransactionTemplate(managers.get(database));
     template.setPropagationBehavior(propagation.value());
     template.executeWithoutResult(
         status -> {

@@ -11,6 +11,8 @@ import static org.springframework.transaction.support.AbstractPlatformTransactio
 import static org.springframework.transaction.support.AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER;
 import static org.springframework.transaction.support.AbstractPlatformTransactionManager.SYNCHRONIZATION_ON_ACTUAL_TRANSACTION;
 
+import io.memberlist.cluster.internal.eviction.Eviction;
+import io.memberlist.spring.internal.transaction.HeldEvictions;
 import io.memberlist.spring.internal.transaction.TransactionManagers;
 import io.memberlist.spring.internal.transaction.Transactions;
 import java.util.ArrayList;
@@ -94,6 +96,10 @@ class JdbcTransactionsTest {
     assertThat(sent).containsExactly(names);
   }
 
+  private void evict(String cache) {
+    new HeldEvictions(eviction -> sent.add(eviction.cache())).send(new Eviction(cache, null), true);
+  }
+
   @ParameterizedTest
   @ValueSource(
       ints = {SYNCHRONIZATION_ALWAYS, SYNCHRONIZATION_ON_ACTUAL_TRANSACTION, SYNCHRONIZATION_NEVER})
@@ -134,7 +140,7 @@ class JdbcTransactionsTest {
     Runnable body =
         () -> {
           change("event");
-          Transactions.evictUnlessRolledBack(() -> sent.add("eviction"));
+          evict("eviction");
           jdbc.execute(cut);
         };
 
@@ -189,7 +195,7 @@ class JdbcTransactionsTest {
           @Override
           protected void doCommit(DefaultTransactionStatus status) {
             send("event");
-            Transactions.evictUnlessRolledBack(() -> sent.add("eviction"));
+            evict("eviction");
             super.doCommit(status);
             throw new DataAccessResourceFailureException("no answer");
           }
@@ -222,7 +228,7 @@ class JdbcTransactionsTest {
     Runnable undone =
         () -> {
           change("undone");
-          Transactions.evictUnlessRolledBack(() -> sent.add("eviction"));
+          evict("eviction");
         };
 
     afterACommit(() -> transaction(PROPAGATION_REQUIRES_NEW, false, undone));

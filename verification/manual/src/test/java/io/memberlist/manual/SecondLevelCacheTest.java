@@ -2,6 +2,7 @@ package io.memberlist.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.memberlist.spring.internal.cache.UnsharedCaches;
 import jakarta.persistence.ElementCollection;
@@ -23,6 +24,7 @@ import javax.cache.configuration.MutableConfiguration;
 import javax.cache.spi.CachingProvider;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
+import org.hibernate.Version;
 import org.hibernate.annotations.Cache;
 import org.hibernate.annotations.CacheConcurrencyStrategy;
 import org.hibernate.annotations.NaturalId;
@@ -246,6 +248,21 @@ class SecondLevelCacheTest {
     private <T> T cached(Function<Session, T> question) {
       awaitEvictions();
       return read(question);
+    }
+
+    @Test
+    void aStatelessSessionEvictsWithoutATransaction() {
+      assumeFalse(Version.getVersionString().startsWith("6."), "it bypasses the cache");
+      long id = newProduct();
+
+      try (var session = factoryOf(a).openStatelessSession()) {
+        var product = session.get(Product.class, id);
+        product.price = 20;
+        product.labels = new HashSet<>();
+        session.update(product);
+      }
+
+      await().until(() -> price(id) == 20);
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.io.UncheckedIOException;
  * 4 run number ""                an echo: a member that awaits this eviction sends it to the
  *                                evicting member, which sends it back behind its evictions, to
  *                                show that none up to this one is still in flight
+ * 5 run number cache             clear the cache, in place of too many keys
  * </pre>
  */
 sealed interface CacheMessage {
@@ -28,6 +29,7 @@ sealed interface CacheMessage {
   byte EVICT = 2;
   byte LAST_HEARD = 3;
   byte ECHO = 4;
+  byte OVERFLOW = 5;
 
   /**
    * Identifies an eviction among those of its sender.
@@ -74,8 +76,8 @@ sealed interface CacheMessage {
     var bytes = new ByteArrayOutputStream(64);
     var key = this instanceof Evict evict ? evict.eviction.key() : null;
     try (var out = new DataOutputStream(bytes)) {
-      if (this instanceof Evict) {
-        out.writeByte(key == null ? CLEAR : EVICT);
+      if (this instanceof Evict evict) {
+        out.writeByte(key != null ? EVICT : evict.eviction.overflow() ? OVERFLOW : CLEAR);
       } else {
         out.writeByte(this instanceof Echo ? ECHO : LAST_HEARD);
       }
@@ -108,7 +110,7 @@ sealed interface CacheMessage {
       case LAST_HEARD -> new LastHeard(id, cache, in.readUTF(), in.readLong());
       case ECHO -> new Echo(id);
       case EVICT -> new Evict(id, new Eviction(cache, new KeyText(in.readUTF(), in.readUTF())));
-      default -> new Evict(id, new Eviction(cache, null));
+      default -> new Evict(id, new Eviction(cache, null, type == OVERFLOW));
     };
   }
 }

@@ -19,7 +19,9 @@ import java.util.Queue;
  * that cache, so that their waits do not add up.
  *
  * <p>That shared clear can break the order: if a sender's queue holds "evict from B, then clear A",
- * A may be cleared first and refilled with stale data from B. In that case A is cleared again.
+ * A may be cleared first and refilled with stale data from B. In that case A is cleared again after
+ * its cooldown. What is applied meanwhile is repeated after that, because a third cache may have
+ * been refilled from A.
  */
 final class EvictionQueues {
 
@@ -41,6 +43,9 @@ final class EvictionQueues {
      */
     final List<Runnable> due = new ArrayList<>();
 
+    /** The evictions from other caches that have overtaken {@link #due}. */
+    final WaitingEvictions overtakers = new WaitingEvictions();
+
     long clearedAt;
     boolean resting;
   }
@@ -49,7 +54,12 @@ final class EvictionQueues {
   private final LocalCaches local;
   private final Debouncer<Search> searches;
   private final Map<String, Sender> senders = new LinkedHashMap<>();
+
+  /** The caches that were cleared lately. */
   private final Map<String, Cache> caches = new LinkedHashMap<>();
+
+  /** Those of {@link #caches} that have a clear due. */
+  private final Map<String, Cache> overtaken = new LinkedHashMap<>();
 
   /**
    * A logical clock that orders arrivals, evictions and clears. The node's clock cannot, because
@@ -84,27 +94,64 @@ final class EvictionQueues {
   private void applyWaiting(String name, Sender sender) {
     while (!sender.waiting.isEmpty()) {
       var eviction = sender.waiting.element().eviction;
-      var cache = caches.computeIfAbsent(eviction.cache(), unused -> new Cache());
-      boolean covered = cache.clearedAt > sender.waiting.element().arrivedAt;
-      if (eviction.key() == null && cache.resting && !covered) {
+      var cache = caches.get(eviction.cache());
+      long clearedAt = cache == null ? 0 : cache.clearedAt;
+      boolean covered = clearedAt > sender.waiting.element().arrivedAt;
+      if (eviction.key() == null && cache != null && cache.resting && !covered) {
         return;
       }
       var applied = sender.waiting.remove().applied;
-      if (covered && cache.clearedAt >= sender.lastAppliedAt) {
-        sender.lastAppliedAt = cache.clearedAt;
+      overtaken.forEach(
+          (other, waits) -> {
+            if (!other.equals(eviction.cache())) {
+              waits.overtakers.add(eviction);
+            }
+          });
+      if (covered && clearedAt >= sender.lastAppliedAt) {
+        sender.lastAppliedAt = clearedAt;
         applied.run();
       } else if (eviction.key() != null) {
         sender.lastAppliedAt = ++step;
         evict(eviction.cache(), eviction.key(), applied);
       } else {
-        cache.due.add(applied);
-        if (!cache.resting) {
-          clear(eviction.cache(), cache);
-          sender.lastAppliedAt = cache.clearedAt;
+        var asked = clearSoon(eviction.cache(), applied);
+        if (asked.due.isEmpty()) {
+          sender.lastAppliedAt = asked.clearedAt;
         }
       }
     }
     senders.remove(name);
+  }
+
+  /** Clears a cache now, or at the end of its cooldown. */
+  private Cache clearSoon(String name, Runnable applied) {
+    var cache = caches.computeIfAbsent(name, unused -> new Cache());
+    cache.due.add(applied);
+    if (cache.resting) {
+      overtaken.put(name, cache);
+    } else {
+      clear(name, cache);
+    }
+    return cache;
+  }
+
+  /**
+   * Applies evictions again. If a clear among them must wait, only the keys behind it are repeated
+   * once more, so that two caches cannot make each other clear for ever.
+   */
+  private void repeat(List<Eviction> evictions) {
+    var waiting = new ArrayList<Cache>();
+    for (var eviction : evictions) {
+      if (eviction.key() != null) {
+        evict(eviction.cache(), eviction.key(), () -> {});
+        waiting.forEach(cache -> cache.overtakers.add(eviction));
+      } else {
+        var cache = clearSoon(eviction.cache(), () -> {});
+        if (!cache.due.isEmpty()) {
+          waiting.add(cache);
+        }
+      }
+    }
   }
 
   private void evict(String cache, KeyText key, Runnable applied) {
@@ -131,12 +178,15 @@ final class EvictionQueues {
 
   private void clear(String name, Cache cache) {
     cache.clearedAt = ++step;
+    var due = List.copyOf(cache.due);
+    cache.due.clear();
+    overtaken.remove(name);
+    rest(name, cache);
     try {
       local.clear(name);
+      repeat(cache.overtakers.take());
     } finally {
-      rest(name, cache);
-      cache.due.forEach(Runnable::run);
-      cache.due.clear();
+      due.forEach(Runnable::run);
     }
   }
 
@@ -149,6 +199,9 @@ final class EvictionQueues {
           new LinkedHashMap<>(senders).forEach(this::applyWaiting);
           if (!cache.resting && !cache.due.isEmpty()) {
             clear(name, cache);
+          }
+          if (senders.isEmpty()) {
+            caches.values().removeIf(each -> !each.resting);
           }
         });
   }

@@ -1,14 +1,12 @@
 package io.memberlist.cluster.internal.eviction;
 
+import io.memberlist.UntrustedText;
 import io.memberlist.channel.Audience;
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.internal.eviction.CacheMessage.Evict;
 import io.memberlist.cluster.internal.eviction.CacheMessage.Id;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,20 +19,14 @@ public final class EvictionSender {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  /**
-   * The maximum number of evictions buffered per cache while the node is not running. Beyond it,
-   * they are replaced by one clear of the cache.
-   */
-  static final int MOST_WAITING = 10_000;
-
-  private final Map<String, Set<Eviction>> waiting = new LinkedHashMap<>();
+  private final WaitingEvictions waiting = new WaitingEvictions();
+  private final Map<String, Long> overflows = new HashMap<>();
   private @Nullable Channel channel;
   private Audience receivers = message -> {};
   private long run;
   private long number;
   private @Nullable Id last;
   private long lastSentAt;
-  private long replaced;
   private boolean closed;
 
   /**
@@ -60,6 +52,13 @@ public final class EvictionSender {
   public synchronized void send(Eviction eviction) {
     if (!trySend(eviction)) {
       keep(eviction);
+    } else if (eviction.overflow()) {
+      overflows.merge(eviction.cache(), 1L, Long::sum);
+      log.warn(
+          "More than {} evictions from cache '{}' have waited for a transaction to end or for the"
+              + " node to start, so the other members clear that cache instead",
+          WaitingEvictions.MOST_KEYS,
+          UntrustedText.escape(eviction.cache()));
     }
   }
 
@@ -81,24 +80,26 @@ public final class EvictionSender {
   }
 
   private void sendWaiting() {
-    if (!waiting.isEmpty()) {
-      var all = List.copyOf(waiting.values());
-      waiting.clear();
-      all.forEach(evictions -> evictions.forEach(this::send));
+    if (!waiting.caches().isEmpty()) {
+      waiting.take().forEach(this::send);
     }
   }
 
-  /**
-   * Sends the evictions that were buffered while the node was not running, and returns how many
-   * were replaced by a clear because the buffer overflowed.
-   */
-  synchronized long flush() {
+  /** Sends the evictions that were buffered while the node was not running. */
+  synchronized void flush() {
     // The node's clock is reset when the node starts, so the old timestamp is invalid.
     lastSentAt = channel == null ? 0 : channel.nanoTime();
     sendWaiting();
-    long count = replaced;
-    replaced = 0;
-    return count;
+  }
+
+  /** Returns how often a clear of the cache was sent because too many of its keys were waiting. */
+  public synchronized long overflows(String cache) {
+    return overflows.getOrDefault(cache, 0L);
+  }
+
+  /** Forgets the count of a cache that has been removed. */
+  public synchronized void forget(String cache) {
+    overflows.remove(cache);
   }
 
   /**
@@ -107,7 +108,7 @@ public final class EvictionSender {
    */
   public synchronized void close() {
     closed = true;
-    waiting.keySet().forEach(EvictionSender::warnOfLoss);
+    waiting.caches().forEach(EvictionSender::warnOfLoss);
   }
 
   private static void warnOfLoss(String cache) {
@@ -137,23 +138,9 @@ public final class EvictionSender {
   }
 
   private void keep(Eviction eviction) {
-    if (closed && !waiting.containsKey(eviction.cache())) {
+    if (closed && !waiting.caches().contains(eviction.cache())) {
       warnOfLoss(eviction.cache());
     }
-    var clear = new Eviction(eviction.cache(), null);
-    var kept = waiting.computeIfAbsent(eviction.cache(), unused -> new LinkedHashSet<>());
-    if (!kept.contains(clear)) {
-      kept.add(eviction);
-    }
-    if (kept.size() > MOST_WAITING) {
-      log.warn(
-          "More than {} evictions from cache '{}' are waiting for the node to start; the other"
-              + " members will clear that cache instead",
-          MOST_WAITING,
-          eviction.cache());
-      replaced += kept.size();
-      kept.clear();
-      kept.add(clear);
-    }
+    waiting.add(eviction);
   }
 }

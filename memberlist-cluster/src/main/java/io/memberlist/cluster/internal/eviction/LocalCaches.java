@@ -17,6 +17,11 @@ public interface LocalCaches {
     return names().contains(cache);
   }
 
+  /** Returns the caches that another instance's {@link Eviction#reset} clears here. */
+  default List<String> resetBy(List<KeyText> scope) {
+    return List.of();
+  }
+
   /** Removes all entries of a cache. */
   void clear(String cache);
 

@@ -9,12 +9,14 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.BeanFactory;
 
-/** Registers the meters of shared caches, and removes them when the context closes. */
+/** Registers the meters of shared caches, and removes them with their cache or the context. */
 final class CacheMeters implements MeterBinder, AutoCloseable {
 
   private final BeanFactory beans;
@@ -38,7 +40,20 @@ final class CacheMeters implements MeterBinder, AutoCloseable {
                 "memberlist.cache.wait.timeouts", evictions, CacheEvictions::waitTimeouts)
             .description("Cluster events that stopped waiting for their sender's evictions");
     meters.put(timeouts.tags(tags).register(registry), registry);
-    evictions.watchNames(cache -> bind(evictions, cache, tags.and("cache", cache), registry));
+    var ofCaches = new ConcurrentHashMap<String, List<Meter>>();
+    evictions.watchNames(
+        cache -> {
+          var bound = bind(evictions, cache, tags.and("cache", cache), registry);
+          bound.forEach(meter -> meters.put(meter, registry));
+          ofCaches.put(cache, bound);
+        },
+        cache -> {
+          for (var meter : ofCaches.getOrDefault(cache, List.of())) {
+            registry.remove(meter);
+            meters.remove(meter);
+          }
+          ofCaches.remove(cache);
+        });
   }
 
   private Tags commonTags() {
@@ -49,25 +64,33 @@ final class CacheMeters implements MeterBinder, AutoCloseable {
     return tags;
   }
 
-  private void bind(CacheEvictions evictions, String cache, Tags tags, MeterRegistry registry) {
+  private static List<Meter> bind(
+      CacheEvictions evictions, String cache, Tags tags, MeterRegistry registry) {
+    var bound = new ArrayList<Meter>();
     var keys =
         FunctionCounter.builder(
                 "memberlist.cache.key.clears", evictions, bean -> bean.keyClears(cache))
             .description("Clears in place of a key that could not be sent or read");
-    meters.put(keys.tags(tags).register(registry), registry);
+    bound.add(keys.tags(tags).register(registry));
     var overflows =
         FunctionCounter.builder(
                 "memberlist.cache.overflows", evictions, bean -> bean.overflows(cache))
-            .description("Reactive transactions with too many evictions to repeat one by one");
-    meters.put(overflows.tags(tags).register(registry), registry);
+            .description("Clears sent in place of too many waiting evictions");
+    bound.add(overflows.tags(tags).register(registry));
+    var forgotten =
+        FunctionCounter.builder(
+                "memberlist.cache.misses.forgotten", evictions, bean -> bean.forgottenMisses(cache))
+            .description("Recent misses without a put that were forgotten for lack of room");
+    bound.add(forgotten.tags(tags).register(registry));
     for (var cause : Gap.Cause.values()) {
       var counter =
           FunctionCounter.builder(
                   "memberlist.cache.clears", evictions, bean -> bean.clears(cache, cause))
               .description("Clears of a cache that may have missed evictions")
               .tags(tags.and("cause", cause.name().toLowerCase(Locale.ROOT)));
-      meters.put(counter.register(registry), registry);
+      bound.add(counter.register(registry));
     }
+    return bound;
   }
 
   @Override

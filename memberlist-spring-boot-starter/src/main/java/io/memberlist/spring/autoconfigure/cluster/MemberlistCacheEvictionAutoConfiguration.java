@@ -5,6 +5,7 @@ import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.CacheEvictions;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.internal.cache.EvictingMethods;
+import io.memberlist.spring.internal.cache.ScheduledRuns;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -95,6 +96,11 @@ public final class MemberlistCacheEvictionAutoConfiguration {
     @ConditionalOnClass(name = "org.springframework.transaction.TransactionManager")
     static EvictingMethods memberlistEvictingMethods(ObjectProvider<CacheOperationSource> source) {
       return new EvictingMethods(source.getIfUnique());
+    }
+
+    @Bean
+    static ScheduledRuns memberlistScheduledRuns() {
+      return new ScheduledRuns();
     }
 
     /**

@@ -3,6 +3,8 @@ package io.memberlist.spring.internal.cache;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -21,6 +24,7 @@ import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.core.NativeDetector;
 import org.springframework.util.ReflectionUtils;
@@ -34,6 +38,7 @@ import org.springframework.util.StringUtils;
 public final class CacheAnnotations {
 
   private static final String JCACHE = "org.springframework.cache.jcache.interceptor.";
+  private static final String CACHE_RESULT = JCACHE + "CacheResultOperation";
 
   private final SharedCaches caches;
 
@@ -47,9 +52,30 @@ public final class CacheAnnotations {
     var proxies = caches.proxies();
     return context -> {
       var resolved = resolver.resolveCaches(context);
-      boolean put = isPut(context.getOperation());
-      return put || lacksProxy(resolved) ? withProxies(resolved, proxies, put) : resolved;
+      var operation = context.getOperation();
+      boolean put = isPut(operation);
+      var all = put || lacksProxy(resolved) ? withProxies(resolved, proxies, put) : resolved;
+      return !put && loadsAndPuts(operation) ? loadingViews(all) : all;
     };
+  }
+
+  private static boolean loadsAndPuts(Object operation) {
+    return operation instanceof CacheableOperation cacheable
+        ? !cacheable.isSync()
+        : operation.getClass().getName().startsWith(CACHE_RESULT);
+  }
+
+  /** Allocates as little as it can for the usual single cache, as it runs on every hit. */
+  private static Collection<? extends Cache> loadingViews(Collection<? extends Cache> caches) {
+    if (caches.size() == 1 && caches instanceof List<? extends Cache> list) {
+      var view = LoadingView.of(list.get(0));
+      return view instanceof LoadingView ? Collections.singletonList(view) : caches;
+    }
+    var views = new ArrayList<Cache>(caches.size());
+    for (var cache : caches) {
+      views.add(LoadingView.of(cache));
+    }
+    return views;
   }
 
   /**
@@ -80,7 +106,7 @@ public final class CacheAnnotations {
     }
     var type = operation.getClass().getName();
     return type.startsWith(JCACHE + "CachePutOperation")
-        || (type.startsWith(JCACHE + "CacheResultOperation") && skipsGet(operation));
+        || (type.startsWith(CACHE_RESULT) && skipsGet(operation));
   }
 
   /**
@@ -110,6 +136,9 @@ public final class CacheAnnotations {
     aspect.afterSingletonsInstantiated();
     var usual = intercept(Objects.requireNonNull(aspect.getCacheResolver()));
     var operations = new Operations(Objects.requireNonNull(aspect.getCacheOperationSource()));
+    if (beans instanceof ConfigurableListableBeanFactory all) {
+      caches.addLoaded(CacheNames.loaded(operations.source, all));
+    }
     var named = new ConcurrentHashMap<String, CacheResolver>();
     aspect.setCacheResolver(
         context -> {
@@ -173,7 +202,8 @@ public final class CacheAnnotations {
 
   /**
    * A bean factory that intercepts each resolver that an annotation requests by bean name, so that
-   * resolver beans need no proxy.
+   * resolver beans need no proxy. Only {@code @Cacheable} asks it for a manager: see {@link
+   * Operations}.
    */
   @SuppressWarnings("serial")
   private final class NamedResolvers extends DefaultListableBeanFactory {
@@ -185,7 +215,25 @@ public final class CacheAnnotations {
     @Override
     public <T> T getBean(String name, Class<T> type) {
       var bean = super.getBean(name, type);
+      if (type == CacheManager.class) {
+        return type.cast(new LoadingViews((CacheManager) bean, caches.proxies()));
+      }
       return type == CacheResolver.class ? type.cast(intercept((CacheResolver) bean)) : bean;
+    }
+  }
+
+  /** A manager that returns a new view for each call of a {@code @Cacheable} method. */
+  private record LoadingViews(CacheManager manager, CacheProxies proxies) implements CacheManager {
+
+    @Override
+    public @Nullable Cache getCache(String name) {
+      var cache = manager.getCache(name);
+      return cache == null ? null : LoadingView.of(proxies.apply(cache));
+    }
+
+    @Override
+    public Collection<String> getCacheNames() {
+      return manager.getCacheNames();
     }
   }
 

@@ -54,6 +54,13 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
     this.context = context;
   }
 
+  /** Notes that the singletons exist. The creation of a later bean never fails for its proxy. */
+  public void started() {
+    if (finalManagers != null) {
+      finalManagers.started();
+    }
+  }
+
   @Override
   public Object getEarlyBeanReference(Object bean, String name) {
     return bean instanceof CacheManager || bean instanceof Cache
@@ -69,7 +76,7 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
     }
     if (given instanceof Intercepted proxy) {
       Proxies.copyFields(proxy);
-    } else if (caches.intercept(bean) != bean) {
+    } else if (caches.intercept(bean, name) != bean) {
       warnOfMissingProxy(name, bean); // The cache got its name only after it was injected.
     }
     return bean; // Spring replaces the bean with the early reference.
@@ -79,9 +86,9 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
     if (bean instanceof CacheResolver resolver) {
       caches.addManagerOf(resolver);
     }
-    var proxy = caches.intercept(bean);
+    var proxy = caches.intercept(bean, name);
     if (proxy == bean) {
-      return bean;
+      return CachesEndpoints.intercept(bean, caches);
     }
     var type = ClassUtils.getUserClass(bean);
     if (!(bean instanceof CacheManager)) {

@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.cache;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
@@ -25,9 +26,15 @@ final class CacheManagers {
    */
   static final String LOAD_BALANCER = "CachingServiceInstanceListSupplierCache";
 
+  /** Stands for the bean names of all managers. */
+  static final String ALL = "";
+
   /** All managers, held weakly because a scoped manager ends with its request or session. */
   private final Set<CacheManager> all =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  private final Map<CacheManager, String> beanNames =
+      Collections.synchronizedMap(new WeakHashMap<>());
 
   private final List<CacheManager> ofSharedStores = new CopyOnWriteArrayList<>();
   private final Set<Class<?>> logged = ConcurrentHashMap.newKeySet();
@@ -37,6 +44,11 @@ final class CacheManagers {
     if (!(manager instanceof ScopedObject)) {
       all.add(unwrap(manager));
     }
+  }
+
+  void add(CacheManager manager, String beanName) {
+    add(manager);
+    beanNames.put(manager, beanName);
   }
 
   /** Marks all caches of a manager as shared stores, whatever their class. */
@@ -54,10 +66,17 @@ final class CacheManagers {
 
   /** Returns the cache names that the managers list, except {@link #LOAD_BALANCER}. */
   Set<String> names() {
+    return namesOf(ALL);
+  }
+
+  /** Like {@link #names}, for the manager with that bean name. */
+  Set<String> namesOf(String beanName) {
     var names = new TreeSet<String>();
     for (var manager : all()) {
       try {
-        names.addAll(manager.getCacheNames());
+        if (beanName.equals(ALL) || beanName.equals(beanNames.get(manager))) {
+          names.addAll(manager.getCacheNames());
+        }
       } catch (RuntimeException e) {
         // Skip this manager. Its failure is logged when cachesNamed asks it for a cache.
       }

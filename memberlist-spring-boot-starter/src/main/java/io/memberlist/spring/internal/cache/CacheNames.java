@@ -12,9 +12,11 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheOperationSource;
+import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -65,7 +67,20 @@ public final class CacheNames {
       var source = beans.getBean(aspect, CacheAspectSupport.class).getCacheOperationSource();
       if (source != null) {
         List.of(beans.getBeanDefinitionNames())
-            .forEach(bean -> addAnnotated(names, source, beans, bean));
+            .forEach(bean -> addAnnotated(names, source, beans, bean, false));
+      }
+    }
+    return names;
+  }
+
+  /** Returns the names in {@code @Cacheable} and {@code @CacheResult}. */
+  static Set<String> loaded(CacheOperationSource source, ConfigurableListableBeanFactory beans) {
+    var names = new TreeSet<String>();
+    for (var name : beans.getBeanDefinitionNames()) {
+      // Skip the many beans without a proxy, whose annotations have no effect.
+      var bean = beans.getSingleton(name);
+      if (bean == null || AopUtils.isAopProxy(bean)) {
+        addAnnotated(names, source, beans, name, true);
       }
     }
     return names;
@@ -100,9 +115,11 @@ public final class CacheNames {
     return words.stream().filter(it -> !known.contains(it) && !ofKnownItems.contains(it)).toList();
   }
 
-  private static void addJCacheNames(Set<String> names, AnnotatedElement element) {
+  private static void addJCacheNames(
+      Set<String> names, AnnotatedElement element, boolean onlyLoaded) {
     for (var annotation : element.getAnnotations()) {
       if (annotation.annotationType().getPackageName().equals("javax.cache.annotation")
+          && (!onlyLoaded || annotation.annotationType().getSimpleName().equals("CacheResult"))
           && AnnotationUtils.getValue(annotation, "cacheName") instanceof String name
           && !name.isEmpty()) {
         names.add(name);
@@ -114,18 +131,21 @@ public final class CacheNames {
       Set<String> names,
       CacheOperationSource source,
       ConfigurableListableBeanFactory beans,
-      String bean) {
+      String bean,
+      boolean onlyLoaded) {
     try {
       var type = AutoProxyUtils.determineTargetClass(beans, bean);
       if (type == null || !source.isCandidateClass(type)) {
         return;
       }
-      addJCacheNames(names, type);
+      addJCacheNames(names, type, onlyLoaded);
       for (var method : ReflectionUtils.getAllDeclaredMethods(type)) {
-        addJCacheNames(names, method);
+        addJCacheNames(names, method, onlyLoaded);
         var operations = source.getCacheOperations(method, type);
         if (operations != null) {
-          operations.forEach(operation -> names.addAll(operation.getCacheNames()));
+          operations.stream()
+              .filter(operation -> !onlyLoaded || operation instanceof CacheableOperation)
+              .forEach(operation -> names.addAll(operation.getCacheNames()));
         }
       }
     } catch (RuntimeException | LinkageError e) {

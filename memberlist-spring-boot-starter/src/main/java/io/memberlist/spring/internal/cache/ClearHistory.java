@@ -34,6 +34,12 @@ public final class ClearHistory {
     counts.merge(new Counted(cache, cause), 1L, Long::sum);
   }
 
+  /** Forgets a cache that has been removed. */
+  public void forget(String cache) {
+    latest.remove(cache);
+    Stream.of(Gap.Cause.values()).forEach(cause -> counts.remove(new Counted(cache, cause)));
+  }
+
   /** Returns how often a cache was cleared for a cause. */
   public long count(String cache, Gap.Cause cause) {
     return counts.getOrDefault(new Counted(cache, cause), 0L);

@@ -7,11 +7,13 @@ import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
 import io.memberlist.spring.cluster.CacheClearedEvent;
+import io.memberlist.spring.internal.caller.EveryInstance;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.springframework.context.ApplicationEventPublisher;
 
 /** Logs and publishes an event when caches are cleared because they may have missed evictions. */
@@ -43,12 +45,13 @@ public final class ClearNotices implements AutoCloseable {
   }
 
   /** Reports that the caches were cleared, without waiting for the listeners. */
-  public void cleared(List<String> caches, Gap.Cause cause, String reason) {
-    log.warn(
-        "Cleared {} {}, which may have missed evictions: {}",
-        caches.size() == 1 ? "cache" : "caches",
-        caches.stream().collect(joining("', '", "'", "'")),
-        reason);
+  public void cleared(List<String> caches, Gap.Cause cause, String reason, Level level) {
+    log.atLevel(level)
+        .log(
+            "Cleared {} {}, which may have missed evictions: {}",
+            caches.size() == 1 ? "cache" : "caches",
+            caches.stream().collect(joining("', '", "'", "'")),
+            reason);
     synchronized (waiting) {
       caches.forEach(cache -> waiting.add(new Notice(cache, cause)));
     }
@@ -62,10 +65,13 @@ public final class ClearNotices implements AutoCloseable {
       waiting.clear();
     }
     for (var notice : notices) {
+      boolean everywhere = EveryInstance.set(true);
       try {
         publisher.publishEvent(new CacheClearedEvent(source, notice.cache, notice.cause));
       } catch (Throwable e) {
         log.error("A listener of CacheClearedEvent failed for cache '{}'", notice.cache, e);
+      } finally {
+        EveryInstance.set(everywhere);
       }
     }
   }

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Whatever the concurrency strategy, Hibernate ends each update or deletion with {@code
  * afterUpdate}, {@code unlockItem} or {@code unlockRegion} once its transaction is complete, so
- * those calls send the evictions.
+ * those calls send the evictions. A {@code StatelessSession} without a transaction never makes
+ * them, and ends with {@code remove}.
  */
 final class DataRegion implements Region {
 
@@ -89,6 +90,13 @@ final class DataRegion implements Region {
       switch (call.name()) {
         case "afterUpdate", "unlockItem" ->
             owner.send(name, textOrClear(arguments[1], access, role, tenantOf(arguments[0])));
+        case "remove" -> {
+          if (arguments[0] instanceof SharedSessionContractImplementor session
+              && !session.isTransactionInProgress()) {
+            var key = textOrClear(arguments[1], access, role, tenantOf(session));
+            owner.sendAfterCompletion(name, key);
+          }
+        }
         case "unlockRegion" -> owner.send(name, null);
         case "evict" ->
             owner.sendAfterCompletion(name, textOrClear(arguments[0], access, role, null));

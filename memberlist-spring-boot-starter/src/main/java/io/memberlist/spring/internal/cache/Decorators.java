@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.cache;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
@@ -61,6 +62,32 @@ final class Decorators {
         && !method.equals("invalidate")
         && TransactionSynchronizationManager.isSynchronizationActive()
         && TransactionSynchronizationManager.isActualTransactionActive();
+  }
+
+  /** Runs a task once the put that was just made has reached the store, or has been cancelled. */
+  static void afterPut(Cache target, Runnable task) {
+    if (PRESENT && Transactional.target(target) != target) {
+      Completion.add(task);
+    } else {
+      task.run();
+    }
+  }
+
+  /** Loaded only if a decorator is in use, which needs spring-tx. */
+  private record Completion(Runnable task) implements TransactionSynchronization {
+
+    static void add(Runnable task) {
+      if (TransactionSynchronizationManager.isSynchronizationActive()) {
+        TransactionSynchronizationManager.registerSynchronization(new Completion(task));
+      } else {
+        task.run();
+      }
+    }
+
+    @Override
+    public void afterCompletion(int status) {
+      task.run();
+    }
   }
 
   private static final class Transactional {

@@ -49,6 +49,7 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
   private final ConfigurableListableBeanFactory beans;
   private final Map<Class<?>, Set<String>> namesByClass = new ConcurrentHashMap<>();
   private final Set<Object> warned = ConcurrentHashMap.newKeySet();
+  private volatile boolean started;
 
   private FinalManagers(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
@@ -78,8 +79,8 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
 
   /**
    * Makes a new manager injectable by class if its proxy does not extend that class, and registers
-   * or warns of scheduled and listener methods that the proxy lacks. The class of a bean declared
-   * as {@code CacheManager} is not known earlier.
+   * the scheduled and listener methods that the proxy lacks, or else stops the startup. The class
+   * of a bean declared as {@code CacheManager} is not known earlier.
    */
   void created(
       String name, Object bean, Object proxy, @Nullable ConfigurableApplicationContext context) {
@@ -97,14 +98,21 @@ public final class FinalManagers implements SmartInstantiationAwareBeanPostProce
           && beans.getMergedBeanDefinition(name).isSingleton()) {
         HiddenMethods.register(name, bean, context);
       } else {
-        warnOnce(
+        var text =
             "The cache manager class {} cannot be extended, so with"
                 + " memberlist.cache-eviction.enabled=true its own @Scheduled and @EventListener"
                 + " methods are not called. Move them to another bean, or "
-                + Proxies.remedy(type),
-            type);
+                + Proxies.remedy(type);
+        if (!started) {
+          throw new IllegalStateException(text.replace("{}", type.getName()));
+        }
+        warnOnce(text, type);
       }
     }
+  }
+
+  void started() {
+    started = true;
   }
 
   private void add(String name, Class<?> type) {

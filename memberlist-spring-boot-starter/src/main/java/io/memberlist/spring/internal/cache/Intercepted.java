@@ -6,4 +6,8 @@ import org.springframework.core.InfrastructureProxy;
  * Marks this package's proxies, except those of Hibernate's objects. It is public because the proxy
  * classes are generated in other packages.
  */
-public interface Intercepted extends InfrastructureProxy {}
+public interface Intercepted extends InfrastructureProxy {
+
+  /** Returns what handles the proxy's calls. */
+  Object memberlistAdvice();
+}

@@ -1,10 +1,13 @@
 package io.memberlist.spring.internal.cache;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.cache.Cache;
 import javax.cache.CacheManager;
 import javax.cache.Caching;
+import javax.cache.configuration.CompleteConfiguration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +45,33 @@ final class JCaches {
     }
     return StreamSupport.stream(Caching.getCachingProviders().spliterator(), false)
         .allMatch(provider -> Stores.isAny(LOCAL, provider));
+  }
+
+  @SuppressWarnings("unchecked")
+  static boolean contains(Object store, Object key) {
+    return store instanceof Cache<?, ?> cache && ((Cache<Object, ?>) cache).containsKey(key);
+  }
+
+  /** Returns the keys, or null unless the store is a local JCache. */
+  static @Nullable Stream<?> keys(Object store) {
+    // An iterator returns null for an entry that has just expired.
+    return isLocal(store)
+        ? StreamSupport.stream(((Cache<?, ?>) store).spliterator(), false)
+            .filter(Objects::nonNull)
+            .map(Cache.Entry::getKey)
+        : null;
+  }
+
+  @SuppressWarnings("unchecked")
+  static boolean readsThrough(Object store) {
+    try {
+      return store instanceof Cache<?, ?> cache
+          && ((Cache<Object, Object>) cache).getConfiguration(CompleteConfiguration.class)
+              instanceof CompleteConfiguration<?, ?> settings
+          && settings.isReadThrough();
+    } catch (IllegalArgumentException configuredNatively) {
+      return false;
+    }
   }
 
   static boolean isShared(@Nullable Object store) {

@@ -32,6 +32,15 @@ public final class LiveCaches implements LocalCaches {
     return !ended && caches.accepts(cache);
   }
 
+  public boolean hasEnded() {
+    return ended;
+  }
+
+  @Override
+  public List<String> resetBy(List<KeyText> scope) {
+    return ended ? List.of() : caches.resetBy(scope);
+  }
+
   @Override
   public void clear(String cache) {
     if (!ended) {

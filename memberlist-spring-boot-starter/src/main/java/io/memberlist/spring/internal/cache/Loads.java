@@ -1,13 +1,12 @@
 package io.memberlist.spring.internal.cache;
 
+import io.memberlist.spring.internal.cache.Misses.Miss;
 import io.memberlist.spring.internal.cache.Proxies.Call;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
@@ -15,17 +14,16 @@ import org.springframework.cache.concurrent.ConcurrentMapCache;
 
 /**
  * Removes entries without waiting for {@code @Cacheable(sync = true)} loads. A load locks a bucket
- * of the cache, so waiting for it would delay all later evictions. Instead, the load is marked as
- * outdated, and its value is removed once it is stored. This also covers Caffeine's clear, which
- * skips entries being loaded. It works only for Spring's own map and Caffeine caches. Thread-safe.
+ * of the cache, so waiting for it would delay all later evictions. Instead, its miss is marked as
+ * outdated, and its value is removed once it is stored. This also covers a clear that skips entries
+ * being loaded, as Caffeine's does. Thread-safe.
  */
 final class Loads {
 
   private final class Load {
     final Cache cache;
     final Object key;
-    volatile boolean started;
-    volatile boolean outdated;
+    volatile @Nullable Miss miss;
 
     Load(Cache cache, Object key) {
       this.cache = cache;
@@ -33,9 +31,10 @@ final class Loads {
     }
 
     void start() {
-      stored.accept(key);
-      started = true;
-      running.add(this);
+      if (miss == null) {
+        running.incrementAndGet();
+        miss = shared.beginLoad(key);
+      }
     }
 
     Callable<@Nullable Object> startedBy(Callable<?> loader) {
@@ -45,24 +44,21 @@ final class Loads {
       };
     }
 
-    /**
-     * Evicts the value from a map or Caffeine cache if it became stale while loading. Call it after
-     * the cache has stored the value.
-     */
+    /** Call it once, after the cache has stored the value. */
     void end() {
-      // Check 'started' first, to spare cache hits the set lookup.
-      if (started && running.remove(this) && outdated && Stores.isMapOrCaffeine(cache)) {
-        cache.evict(key);
+      var begun = miss;
+      if (begun != null) {
+        running.decrementAndGet();
+        shared.endLoad(cache, key, begun);
       }
     }
   }
 
-  private final Set<Load> running = ConcurrentHashMap.newKeySet();
-  private final Consumer<Object> stored;
+  private final AtomicInteger running = new AtomicInteger();
+  private final SharedCache shared;
 
-  /** Creates a tracker that reports each key to {@code stored} before the cache may store it. */
-  Loads(Consumer<Object> stored) {
-    this.stored = stored;
+  Loads(SharedCache shared) {
+    this.shared = shared;
   }
 
   /**
@@ -93,7 +89,7 @@ final class Loads {
     // Report the key now, because other kinds of cache may store it without calling the loader, for
     // example by copying it from a second-level store.
     if (!Stores.isMapOrCaffeine(cache)) {
-      stored.accept(key);
+      shared.learn(key);
     }
     return new Load(cache, key);
   }
@@ -103,7 +99,7 @@ final class Loads {
       throws Throwable {
     // Other caches may call the loader after this method returns, so their loads are not tracked.
     if (!Stores.isMapOrCaffeine(cache)) {
-      stored.accept(key);
+      shared.learn(key);
       return call.proceed();
     }
     var load = new Load(cache, key);
@@ -127,13 +123,11 @@ final class Loads {
     }
   }
 
+  /** Evicts a key whose misses have been marked as outdated. */
   void evict(Cache cache, Object key) {
     var entries = entriesIfLoading(cache);
-    if (!running.isEmpty()) {
-      running.stream().filter(load -> load.key.equals(key)).forEach(load -> load.outdated = true);
-    }
     // Skip an absent key, because evict could block on a load. A load that ended before the marking
-    // above has already stored its value, so its key is present.
+    // has already stored its value, so its key is present.
     if (entries == null || entries.containsKey(key)) {
       cache.evict(key);
     }
@@ -141,7 +135,6 @@ final class Loads {
 
   void clear(Cache cache) {
     var entries = entriesIfLoading(cache);
-    running.forEach(load -> load.outdated = true);
     if (entries == null) {
       cache.clear();
     } else {
@@ -150,6 +143,6 @@ final class Loads {
   }
 
   private @Nullable Map<?, ?> entriesIfLoading(Cache cache) {
-    return running.isEmpty() || !Stores.isPlain(cache) ? null : Stores.entries(cache);
+    return running.get() == 0 || !Stores.isPlain(cache) ? null : Stores.entries(cache);
   }
 }

@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.cache;
 import io.memberlist.UntrustedText;
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.KeyText;
+import io.memberlist.spring.internal.cache.Misses.Miss;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +32,17 @@ final class SharedCache {
   private final Predicate<Cache> isEvicted;
   private final List<Region> regions = new CopyOnWriteArrayList<>();
   private final KeyCodec keys = new KeyCodec();
-  private final Loads loads = new Loads(keys::learn);
+  private final Loads loads = new Loads(this);
+  private final Copies copies;
+  private final Changes changes;
   private final AtomicLong keyClears = new AtomicLong();
+
+  private final AtomicBoolean warnedOfPut = new AtomicBoolean();
+
+  /** Whether it has kept entries from before the node's start, as it was not known to reload. */
+  private final AtomicBoolean hasEarlyEntries = new AtomicBoolean();
+
+  private volatile boolean removed;
 
   /** The caches seen in use, tracked because not every cache is listed by a manager. */
   private final Set<Cache> seen =
@@ -44,7 +55,14 @@ final class SharedCache {
    * Creates the entry for a name. {@code isEvicted} selects the caches to which received evictions
    * apply.
    */
-  SharedCache(String name, CacheManagers managers, Predicate<Cache> isEvicted) {
+  SharedCache(
+      String name,
+      CacheManagers managers,
+      Predicate<Cache> isEvicted,
+      Copies copies,
+      Changes changes) {
+    this.copies = copies;
+    this.changes = changes;
     this.isEvicted = isEvicted;
     this.name = name;
     this.managers = managers;
@@ -52,6 +70,27 @@ final class SharedCache {
 
   void add(Cache cache) {
     seen.add(cache);
+    if (Stores.hasLoader(cache)) {
+      copies.loaderFound();
+    }
+  }
+
+  String name() {
+    return name;
+  }
+
+  Copies copies() {
+    return copies;
+  }
+
+  boolean isRemoved() {
+    return removed;
+  }
+
+  /** Empties the caches, because code that still has one gets no evictions until it next stores. */
+  void remove() {
+    removed = true;
+    clear();
   }
 
   List<Region> regions() {
@@ -66,8 +105,68 @@ final class SharedCache {
     return loads;
   }
 
-  void stored(Object key) {
+  /** Notes a key that may be stored, so that a received eviction of it can be read. */
+  void learn(Object key) {
     keys.learn(key);
+  }
+
+  Miss beginLoad(Object key) {
+    learn(key);
+    return copies.misses().addOfLoader(key);
+  }
+
+  /** Removes the value that was stored for a miss, if it has become stale while it was loaded. */
+  void endLoad(Cache store, Object key, Miss miss) {
+    boolean outdated = copies.isOutdated(miss);
+    copies.misses().end(miss);
+    if (outdated && isEvicted.test(store)) {
+      tolerantly(store, () -> changes.apply(() -> store.evict(key)));
+    }
+  }
+
+  /** Returns whether a key can be sent. Unlike an eviction, a put is not worth a clear. */
+  boolean canSendPut(Object key) {
+    boolean can = keys.write(key) != null;
+    if (!can && !warnedOfPut.getAndSet(true)) {
+      log.warn(
+          "A key of type {} cannot be sent, so the other members keep their entry when cache.put"
+              + " replaces it in cache '{}'. Call evict for a change, or build keys from strings,"
+              + " numbers, dates, enums, lists and records",
+          key.getClass().getName(),
+          name);
+    }
+    return can;
+  }
+
+  /**
+   * Clears the caches if they reload, because their entries may have missed evictions.
+   *
+   * @return whether that has removed entries of Spring's caches
+   */
+  boolean dropCopies() {
+    var stores = instances();
+    stores.forEach(this::add);
+    boolean held = stores.stream().anyMatch(SharedCache::mayHaveEntries);
+    boolean reloads = copies.reloads();
+    hasEarlyEntries.set(held && !reloads);
+    clearRegions();
+    if (reloads) {
+      copies.misses().evicted(null);
+      if (held) {
+        clearStores();
+      }
+    }
+    return held && reloads;
+  }
+
+  /** Like {@link #dropCopies}, for a cache that turns out to reload only after the node's start. */
+  boolean dropEarlyEntries() {
+    return hasEarlyEntries.getAndSet(false) && dropCopies();
+  }
+
+  private static boolean mayHaveEntries(Cache store) {
+    var keys = Stores.keys(store);
+    return keys == null || keys.findAny().isPresent();
   }
 
   /**
@@ -111,21 +210,27 @@ final class SharedCache {
 
   /**
    * Scans the caches' keys for enums and records that no proxy has seen, then evicts the given
-   * keys. Clears the caches if that fails.
+   * keys. Clears the caches if that fails, or if an unknown key may be among unlisted ones.
    */
   void search(List<KeyText> texts) {
     try {
+      boolean listed = true;
       for (var cache : instances()) {
-        var entries = Stores.entries(cache);
-        if (entries != null) {
-          entries.keySet().forEach(keys::learn);
+        var all = Stores.keys(cache);
+        if (all == null) {
+          listed = false;
+        } else {
+          all.forEach(keys::learn);
         }
       }
       for (var text : texts) {
         try {
           remove(text);
         } catch (KeyCodec.UnknownTypeException e) {
-          // No known local key has this type, so assume that the key is not cached.
+          // No known local key has this type, so it is not cached if all keys are known.
+          if (!listed) {
+            throw new IllegalStateException("its key's class is unknown, and keys are not listed");
+          }
         }
       }
     } catch (RuntimeException e) {
@@ -146,15 +251,26 @@ final class SharedCache {
       return;
     }
     var key = keys.read(text);
-    instances().forEach(cache -> loads.evict(cache, key));
+    copies.misses().evicted(key);
+    changes.apply(() -> instances().forEach(cache -> loads.evict(cache, key)));
   }
 
   void clear() {
-    regions.forEach(region -> clear(region, region::clear));
-    instances().forEach(cache -> clear(cache, () -> loads.clear(cache)));
+    hasEarlyEntries.set(false);
+    clearRegions();
+    copies.misses().evicted(null);
+    clearStores();
   }
 
-  private void clear(Object store, Runnable action) {
+  private void clearRegions() {
+    regions.forEach(region -> tolerantly(region, region::clear));
+  }
+
+  private void clearStores() {
+    changes.apply(() -> instances().forEach(cache -> tolerantly(cache, () -> loads.clear(cache))));
+  }
+
+  private void tolerantly(Object store, Runnable action) {
     try {
       action.run();
     } catch (RuntimeException e) {

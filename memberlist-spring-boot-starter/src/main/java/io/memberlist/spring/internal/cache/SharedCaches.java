@@ -4,7 +4,7 @@ import io.memberlist.UntrustedText;
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.KeyText;
 import io.memberlist.cluster.internal.eviction.LocalCaches;
-import io.memberlist.spring.internal.cache.Proxies.Call;
+import io.memberlist.spring.internal.caller.EveryInstance;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -14,14 +14,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cache.Cache;
@@ -35,16 +30,32 @@ import org.springframework.cache.interceptor.CacheResolver;
  */
 public final class SharedCaches implements LocalCaches {
 
-  /** When a change takes effect in this instance's own cache. */
-  public enum Applied {
-    AT_ONCE,
-    AT_COMMIT
+  /** The instance in which the caches live. */
+  @FunctionalInterface
+  public interface Host {
+
+    /**
+     * Sends an eviction to the other members.
+     *
+     * @param deferred whether this instance's own cache changes only at the commit
+     */
+    void send(Eviction eviction, boolean deferred);
+
+    /** Returns the node's monotonic time. */
+    default long nanoTime() {
+      return 0;
+    }
+
+    /** Returns whether the caller is part of the application's startup. */
+    default boolean isStarting() {
+      return false;
+    }
+
+    /** Called when entries from before the node's start have been dropped from these caches. */
+    default void droppedEarlyEntries(List<String> caches) {}
   }
 
-  /** A change of one key or, if that is null, of the whole cache. */
-  private record Change(String cache, @Nullable Object key) {}
-
-  private record Proxied(Cache target, Cache proxy) {}
+  private record Watcher(Consumer<String> shared, Consumer<String> removed) {}
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -53,54 +64,129 @@ public final class SharedCaches implements LocalCaches {
   private final CacheNames listed;
   private final CacheNames excluded;
   private final UnknownKinds unknownKinds = new UnknownKinds(managers);
-  private final BiConsumer<Eviction, Applied> others;
-  private final List<Consumer<String>> watchers = new ArrayList<>();
+  private final Host host;
+  private final Changes changes;
+  private final List<Watcher> watchers = new ArrayList<>();
   private final Set<String> unsharedRegions = ConcurrentHashMap.newKeySet();
   private final Set<String> warnedOf = ConcurrentHashMap.newKeySet();
 
-  /**
-   * The thread's changes in progress, so that a cache wrapping another sends each change only once.
-   */
-  @SuppressWarnings("ThreadLocalUsage") // Not static: applications in one JVM have separate caches.
-  private final ThreadLocal<List<Change>> changing = new ThreadLocal<>();
+  /** The names in the annotations that load, such as {@code @Cacheable}. */
+  private final Set<String> loaded = ConcurrentHashMap.newKeySet();
 
-  /** Set while the thread applies a received eviction, so that it is not sent back. */
-  private final ThreadLocal<Boolean> applying = new ThreadLocal<>();
+  /** Held weakly, because a scoped manager ends with its request or session. */
+  private final Set<CacheProxies> proxies =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  private volatile boolean left;
 
   /** Shares caches without excluding any. */
   public SharedCaches(Set<String> names, Consumer<Eviction> others) {
-    this(names, Set.of(), (eviction, applied) -> others.accept(eviction));
+    this(names, Set.of(), (eviction, deferred) -> others.accept(eviction));
   }
 
   /**
-   * Shares caches, and passes their evictions to {@code others}.
+   * Shares caches, and passes their evictions to the host.
    *
    * @param names the caches to share; if empty, all local caches
    * @param exclude the caches never to share, even if they are in {@code names}
    */
-  public SharedCaches(
-      Set<String> names, Set<String> exclude, BiConsumer<Eviction, Applied> others) {
+  public SharedCaches(Set<String> names, Set<String> exclude, Host host) {
     this.listed = new CacheNames(names);
     this.excluded = new CacheNames(exclude);
-    this.others = others;
+    this.host = host;
+    this.changes = new Changes(host);
     listed.words().stream().filter(this::selects).forEach(this::share);
   }
 
   private SharedCache share(String name) {
     synchronized (watchers) {
-      if (!caches.containsKey(name)) {
-        caches.put(name, new SharedCache(name, managers, this::isEvicted));
-        watchers.forEach(watcher -> watcher.accept(name));
+      var cache = caches.get(name);
+      if (cache == null) {
+        var copies =
+            new Copies(
+                new Misses(name, host::nanoTime),
+                () -> EveryInstance.runsThis() || host.isStarting());
+        copies.setLeft(left);
+        if (loaded.contains(name)) {
+          copies.loaderFound();
+        }
+        cache = new SharedCache(name, managers, this::isEvicted, copies, changes);
+        caches.put(name, cache);
+        watchers.forEach(watcher -> watcher.shared.accept(name));
       }
-      return cache(name);
+      return cache;
     }
   }
 
-  /** Calls the watcher with the name of each current and future shared cache. */
-  public void watch(Consumer<String> watcher) {
+  SharedCache share(String name, Cache store) {
+    var cache = share(name);
+    cache.add(store);
+    return cache;
+  }
+
+  /** Lets go of a cache that a manager has removed, and of its name if nothing else has it. */
+  void removed(String name) {
+    List.copyOf(proxies).forEach(each -> each.forget(name));
+    var cache = caches.get(name);
+    if (cache == null
+        || listed.contains(name)
+        || !cache.regions().isEmpty()
+        || !managers.cachesNamed(name).isEmpty()) {
+      return;
+    }
     synchronized (watchers) {
-      watchers.add(watcher);
-      known().forEach(watcher);
+      if (caches.remove(name, cache)) {
+        watchers.forEach(watcher -> watcher.removed.accept(name));
+      }
+    }
+    cache.remove();
+  }
+
+  /** Reports the name of each current and future shared cache, and of each that is removed. */
+  public void watch(Consumer<String> shared, Consumer<String> removed) {
+    synchronized (watchers) {
+      watchers.add(new Watcher(shared, removed));
+      known().forEach(shared);
+    }
+  }
+
+  /** Notes the names in the annotations that load, whose caches reload before their first use. */
+  void addLoaded(Set<String> names) {
+    loaded.addAll(names);
+    named(names).forEach(cache -> cache.copies().loaderFound());
+  }
+
+  void loaderFound(SharedCache cache) {
+    cache.copies().loaderFound();
+    if (cache.dropEarlyEntries()) {
+      host.droppedEarlyEntries(List.of(cache.name()));
+    }
+  }
+
+  /** Drops the copies that were loaded before the node could receive evictions. */
+  public void dropEarlyEntries() {
+    var dropped = new ArrayList<String>();
+    for (var cache : named(names())) {
+      if (cache.dropCopies()) {
+        dropped.add(cache.name());
+      }
+    }
+    if (!dropped.isEmpty()) {
+      host.droppedEarlyEntries(dropped);
+    }
+  }
+
+  /** Says whether the node has left the cluster. From then on, no copy is kept. */
+  public void setLeft(boolean hasLeft) {
+    synchronized (watchers) {
+      if (left == hasLeft) {
+        return;
+      }
+      left = hasLeft;
+      caches.values().forEach(cache -> cache.copies().setLeft(hasLeft));
+    }
+    if (hasLeft) {
+      named(names()).forEach(SharedCache::dropCopies);
     }
   }
 
@@ -152,7 +238,43 @@ public final class SharedCaches implements LocalCaches {
   }
 
   void send(Eviction eviction) {
-    others.accept(eviction, Applied.AT_ONCE);
+    host.send(eviction, false);
+  }
+
+  void sendClear(String name) {
+    send(new Eviction(name, null));
+  }
+
+  /**
+   * Has the other instances clear a manager's caches, including those that do not exist here. With
+   * a list of caches, all names are known anyway.
+   *
+   * @param cleared the caches whose own clears have been sent
+   */
+  void sendReset(String manager, Collection<String> cleared) {
+    if (!sharesAllLocal()) {
+      return;
+    }
+    var scope = new ArrayList<>(List.of(new KeyText("", manager)));
+    int length = manager.length();
+    for (var name : cleared) {
+      length += name.length() + 8; // A name that is left out costs only a second clear.
+      if (length < KeyCodec.LONGEST_TEXT) {
+        scope.add(new KeyText("", name));
+      }
+    }
+    send(Eviction.reset(scope));
+  }
+
+  @Override
+  public List<String> resetBy(List<KeyText> scope) {
+    var names = managers.namesOf(scope.get(0).text());
+    scope.subList(1, scope.size()).forEach(cleared -> names.remove(cleared.text()));
+    return names.stream().filter(this::isShared).toList();
+  }
+
+  Changes changes() {
+    return changes;
   }
 
   void addRegion(String name, Region region) {
@@ -172,18 +294,15 @@ public final class SharedCaches implements LocalCaches {
   }
 
   void removeRegion(String name, Region region) {
-    if (caches.containsKey(name)) {
-      cache(name).regions().remove(region);
-    }
+    named(List.of(name)).forEach(cache -> cache.regions().remove(region));
   }
 
   /** Returns a proxy if the bean is a cache manager or a shared cache, and otherwise the bean. */
-  public Object intercept(Object bean) {
+  public Object intercept(Object bean, String beanName) {
     if (bean instanceof CacheManager manager && !(bean instanceof Intercepted)) {
-      add(manager);
-      var proxies = proxies();
-      Set<String> resetBefore = ConcurrentHashMap.newKeySet();
-      return Proxies.ofManager(manager, call -> onManager(call, proxies, resetBefore), proxies);
+      managers.add(manager, beanName);
+      var own = proxies();
+      return Proxies.ofManager(manager, new ManagerCalls(this, own, beanName), own);
     }
     return bean instanceof Cache cache ? proxies().apply(cache) : bean;
   }
@@ -215,28 +334,14 @@ public final class SharedCaches implements LocalCaches {
   List<String> existing() {
     var names = new ArrayList<>(managers.names());
     names.addAll(unsharedRegions);
-    caches.keySet().stream().filter(name -> cache(name).wasSeen()).forEach(names::add);
+    caches.values().stream().filter(SharedCache::wasSeen).forEach(it -> names.add(it.name()));
     return names;
   }
 
-  /**
-   * Returns a function that wraps shared caches in proxies, reusing the latest proxy for each name.
-   */
-  UnaryOperator<Cache> proxies() {
-    var latest = new ConcurrentHashMap<String, Proxied>();
-    return cache -> {
-      var name = cache.getName();
-      var known = name == null ? null : latest.get(name);
-      if (known != null && Decorators.areAlike(known.target, cache)) {
-        return known.proxy;
-      }
-      if (!needsProxy(cache)) {
-        return cache;
-      }
-      var proxy = proxy(name, cache);
-      latest.put(name, new Proxied(cache, proxy));
-      return proxy;
-    };
+  CacheProxies proxies() {
+    var own = new CacheProxies(this);
+    proxies.add(own);
+    return own;
   }
 
   /**
@@ -259,121 +364,24 @@ public final class SharedCaches implements LocalCaches {
     return false;
   }
 
-  private Cache proxy(String name, Cache cache) {
-    var store = Decorators.unwrap(cache);
-    share(name).add(store);
-    var loads = cache(name).loads();
-    var target = Decorators.withoutInnerProxy(cache);
-    return Proxies.ofCache(
-        target,
-        call -> onCache(name, call),
-        (key, loader) -> loads.get(target, store, key, loader));
-  }
-
   /** Returns a view of a cache for {@code @CachePut}, in which a put evicts on other members. */
   Cache replacing(Cache cache) {
     var name = cache.getName();
-    return name == null || !caches.containsKey(name)
+    var shared = name == null ? null : caches.get(name);
+    return shared == null
         ? cache
         : Proxies.of(
             Cache.class,
             cache,
             call ->
                 call.name().equals("put")
-                    ? change(call, List.of(new Change(name, call.arguments()[0])))
+                    ? changes.make(call, shared, call.arguments()[0])
                     : call.proceed());
-  }
-
-  private @Nullable Object onManager(
-      Call call, UnaryOperator<Cache> proxies, Set<String> resetBefore) throws Throwable {
-    if (call.name().equals("resetCaches")) {
-      // Besides this manager's caches, clear the shared ones that do not exist here yet, because
-      // other members may have them.
-      var own = ((CacheManager) call.target()).getCacheNames();
-      var existing = existing();
-      names().stream()
-          .filter(name -> own.contains(name) || !existing.contains(name))
-          .forEach(resetBefore::add);
-      // Include the names from earlier resets, which the manager may no longer list.
-      return clearing(call, names().stream().filter(resetBefore::contains).toList());
-    }
-    if (call.name().equals("removeCache") && call.arguments().length == 1) {
-      return clearing(call, names().stream().filter(n -> n.equals(call.arguments()[0])).toList());
-    }
-    var result = call.proceed();
-    if (result instanceof Cache cache) {
-      var proxy = proxies.apply(cache);
-      return call.method().getReturnType().isInstance(proxy) ? proxy : cache;
-    }
-    return result;
-  }
-
-  private @Nullable Object onCache(String name, Call call) throws Throwable {
-    var arguments = call.arguments();
-    var key = arguments.length == 0 ? null : arguments[0];
-    switch (call.name()) {
-      case "evict", "evictIfPresent", "clear", "invalidate" -> {
-        if (applying.get() != null
-            && managers.isSharedStore(Decorators.unwrap((Cache) call.target()))) {
-          // A two-level cache is forwarding a received eviction to its shared store. Skip it.
-          return call.method().getReturnType() == boolean.class ? false : null;
-        }
-        // The effect of a subclass's overload is unknown, so it is sent as a clear.
-        var types = call.method().getParameterTypes();
-        boolean one = types.length == 1 && types[0] == Object.class;
-        return change(call, List.of(new Change(name, one ? key : null)));
-      }
-      case "put", "putIfAbsent", "get", "retrieve" -> {
-        if (key != null && arguments.length == 2 && !(arguments[1] instanceof Class)) {
-          if (call.name().equals("get") && arguments[1] instanceof Callable<?> loader) {
-            var cache = Decorators.unwrap((Cache) call.target());
-            return cache(name).loads().get(call, cache, key, loader);
-          }
-          if (call.name().equals("retrieve") && arguments[1] instanceof Supplier<?> loader) {
-            var cache = Decorators.unwrap((Cache) call.target());
-            return cache(name).loads().retrieve(call, cache, key, loader);
-          }
-          cache(name).stored(key);
-        }
-      }
-      default -> {}
-    }
-    return call.proceed();
-  }
-
-  private @Nullable Object clearing(Call call, Collection<String> names) throws Throwable {
-    return change(call, names.stream().map(name -> new Change(name, null)).toList());
-  }
-
-  /**
-   * Runs the call and, unless it applies a received eviction, sends the evictions. They are sent
-   * even if the call fails, because the source of the cached data has still changed.
-   */
-  private @Nullable Object change(Call call, List<Change> changes) throws Throwable {
-    if (applying.get() != null) {
-      return call.proceed();
-    }
-    var outer = Objects.requireNonNullElse(changing.get(), List.<Change>of());
-    var all = new ArrayList<>(outer);
-    all.addAll(changes);
-    changing.set(all);
-    try {
-      return call.proceed();
-    } finally {
-      changing.set(outer);
-      var applied =
-          Decorators.defers(call.target(), call.name()) ? Applied.AT_COMMIT : Applied.AT_ONCE;
-      for (var change : changes) {
-        if (!outer.contains(change)) {
-          others.accept(cache(change.cache).evictionOf(change.key), applied);
-        }
-      }
-    }
   }
 
   /** Counts a clear that is sent because a Hibernate key could not be encoded. */
   void countKeyClear(String region) {
-    cache(region).countKeyClear();
+    named(List.of(region)).forEach(SharedCache::countKeyClear);
   }
 
   /**
@@ -381,7 +389,14 @@ public final class SharedCaches implements LocalCaches {
    * instead.
    */
   public long keyClears(String cache) {
-    return cache(cache).keyClears();
+    var shared = caches.get(cache);
+    return shared == null ? 0 : shared.keyClears();
+  }
+
+  /** Returns how many recent misses of a cache were forgotten for lack of room. */
+  public long forgottenMisses(String cache) {
+    var shared = caches.get(cache);
+    return shared == null ? 0 : shared.copies().misses().forgotten();
   }
 
   /** Returns the names that are shared so far, without asking a manager. */
@@ -398,7 +413,7 @@ public final class SharedCaches implements LocalCaches {
     managers.names().forEach(this::isShared);
     var all = known();
     var ordered = new LinkedHashSet<String>();
-    all.stream().filter(name -> !cache(name).regions().isEmpty()).forEach(ordered::add);
+    named(all).stream().filter(it -> !it.regions().isEmpty()).forEach(it -> ordered.add(it.name()));
     ordered.addAll(all);
     return ordered;
   }
@@ -407,7 +422,7 @@ public final class SharedCaches implements LocalCaches {
    * Returns whether the cache of that name is shared. First shares it if it qualifies, because a
    * manager may have created it without any proxy noticing.
    */
-  private boolean isShared(String name) {
+  boolean isShared(String name) {
     if (!caches.containsKey(name)
         && selects(name)
         && managers.cachesNamed(name).stream().anyMatch(this::isEvicted)) {
@@ -440,37 +455,22 @@ public final class SharedCaches implements LocalCaches {
 
   @Override
   public void clear(String cache) {
-    quietly(
-        () -> {
-          cache(cache).clear();
-          return true;
-        });
+    named(List.of(cache)).forEach(SharedCache::clear);
   }
 
   @Override
   public boolean evict(String cache, KeyText key) {
-    return quietly(() -> cache(cache).evict(key));
+    var shared = caches.get(cache);
+    return shared == null || shared.evict(key);
   }
 
   @Override
   public void search(String cache, List<KeyText> keys) {
-    quietly(
-        () -> {
-          cache(cache).search(keys);
-          return true;
-        });
+    named(List.of(cache)).forEach(shared -> shared.search(keys));
   }
 
-  private boolean quietly(BooleanSupplier action) {
-    applying.set(true);
-    try {
-      return action.getAsBoolean();
-    } finally {
-      applying.remove();
-    }
-  }
-
-  private SharedCache cache(String name) {
-    return Objects.requireNonNull(caches.get(name), name);
+  /** Returns the shared caches of these names, without any that has been removed meanwhile. */
+  List<SharedCache> named(Collection<String> names) {
+    return names.stream().map(caches::get).filter(Objects::nonNull).toList();
   }
 }

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -43,6 +44,9 @@ final class Stores {
           "com.hazelcast.spring.cache.HazelcastCache",
           "com.hazelcast.core.DistributedObject",
           "org.redisson.spring.cache.RedissonCache");
+
+  private static final List<Class<?>> EHCACHES =
+      present("org.ehcache.Cache", "net.sf.ehcache.Ehcache");
 
   private Stores() {}
 
@@ -97,6 +101,42 @@ final class Stores {
     return store instanceof Map<?, ?> map ? map : CAFFEINE ? Caffeine.asMap(store) : null;
   }
 
+  /** Returns whether a {@linkplain #isLocal local} cache has the key, without loading it. */
+  static boolean contains(Cache cache, Object key) {
+    var entries = entries(cache);
+    return entries != null
+        ? entries.containsKey(key)
+        : JCACHE && JCaches.contains(cache.getNativeCache(), key);
+  }
+
+  /** Returns the cache's keys, or null if they cannot be listed. */
+  static @Nullable Stream<?> keys(Cache cache) {
+    var entries = entries(cache);
+    if (entries != null) {
+      return entries.keySet().stream();
+    }
+    return JCACHE ? JCaches.keys(cache.getNativeCache()) : null;
+  }
+
+  /** Returns whether a cache is known to be local, and to load a missing entry by itself. */
+  static boolean hasLoader(Cache cache) {
+    return isLocal(cache)
+        && ((CAFFEINE && Caffeine.hasLoader(cache))
+            || (JCACHE && JCaches.readsThrough(cache.getNativeCache())));
+  }
+
+  /**
+   * Returns whether the native store of a cache of any class is in this process. Only the JDK's
+   * maps count, because the clients of data grids are maps too.
+   */
+  static boolean hasLocalStore(Cache cache) {
+    var store = cache.getNativeCache();
+    return (store instanceof Map && store.getClass().getName().startsWith("java."))
+        || (CAFFEINE && Caffeine.asMap(store) != null)
+        || isAny(EHCACHES, store)
+        || (JCACHE && JCaches.isLocal(store));
+  }
+
   /**
    * Returns whether this is exactly Spring's map or Caffeine cache. A subclass may also keep
    * entries elsewhere.
@@ -121,6 +161,10 @@ final class Stores {
       return store instanceof com.github.benmanes.caffeine.cache.Cache<?, ?> cache
           ? cache.asMap()
           : null;
+    }
+
+    static boolean hasLoader(Cache cache) {
+      return cache.getNativeCache() instanceof LoadingCache;
     }
 
     static boolean isPlain(Cache cache) {

@@ -49,11 +49,23 @@ final class UnknownKinds {
   }
 
   private static void warn(Set<String> caches) {
-    log.warn(
-        "The caches {} are left out of cache eviction, because they are not known to be local. If"
-            + " they are, list all caches in memberlist.cache-eviction.caches, except those that"
-            + " must never be emptied, such as counters, codes or revoked tokens. If not, name"
-            + " their manager in memberlist.cache-eviction.shared-store-managers",
-        caches);
+    log.warn(textOf(caches));
+  }
+
+  /** Stops the startup for unknown caches that keep their entries in this instance. */
+  static void refuse(Set<String> caches) {
+    if (!caches.isEmpty()) {
+      throw new IllegalStateException(textOf(caches));
+    }
+  }
+
+  private static String textOf(Set<String> caches) {
+    return "The caches "
+        + caches
+        + " are left out of cache eviction, because they are not known to be local. If"
+        + " they are, list all caches in memberlist.cache-eviction.caches, except those that"
+        + " must never be emptied, such as counters, codes or revoked tokens. If not, name"
+        + " their manager in memberlist.cache-eviction.shared-store-managers. To leave them"
+        + " out, name them in memberlist.cache-eviction.exclude";
   }
 }

@@ -67,19 +67,22 @@ public final class UnsharedCaches {
         .toList();
   }
 
-  /** Logs each Hibernate second-level cache that is not shared. */
+  /** Logs each second-level cache that is not shared, or throws if the settings say it is. */
   public static void logSecondLevel(SharedCaches caches, ConfigurableListableBeanFactory beans) {
     for (var unit : SecondLevel.unshared(beans, caches.excluded())) {
       if (unit.local()) {
-        log.warn(
-            "Hibernate's second-level cache of '{}' is not shared, so other instances keep old"
-                + " entities and query results, and may write them back. {} Its regions: {}",
-            unit.bean(),
-            unit.regions().stream().anyMatch(caches::selects)
-                ? "Create that factory with Spring's LocalContainerEntityManagerFactoryBean, let no"
-                    + " BeanPostProcessor depend on it, and build no native image."
-                : "To share it, add one of its regions to memberlist.cache-eviction.caches.",
-            unit.regions());
+        var text =
+            "Hibernate's second-level cache of '%s' is not shared, so other instances keep old"
+                + " entities and query results, and may write them back. %s Its regions: %s";
+        if (unit.regions().stream().anyMatch(caches::selects)) {
+          var remedy =
+              "Create that factory with Spring's LocalContainerEntityManagerFactoryBean, let no"
+                  + " BeanPostProcessor depend on it, and build no native image. Or name its regions"
+                  + " in memberlist.cache-eviction.exclude.";
+          throw new IllegalStateException(text.formatted(unit.bean(), remedy, unit.regions()));
+        }
+        var remedy = "To share it, add one of its regions to memberlist.cache-eviction.caches.";
+        log.warn(text.formatted(unit.bean(), remedy, unit.regions()));
       } else {
         var text =
             "Hibernate's second-level cache of '{}' is left out of cache eviction, because it is"
@@ -94,7 +97,10 @@ public final class UnsharedCaches {
     }
   }
 
-  /** Logs which caches are shared and, if no cache names are configured, which are left out. */
+  /**
+   * Logs which caches are shared and, if no cache names are configured, which are left out. Throws
+   * if one of those is certain to go stale.
+   */
   public static void logLeftOut(SharedCaches caches) {
     var managers = caches.managers();
     if (!caches.hasRegions()
@@ -114,13 +120,21 @@ public final class UnsharedCaches {
     }
     var stores = new TreeSet<String>();
     var unknown = new TreeSet<String>();
+    var stale = new TreeSet<String>();
     for (var name : managers.names()) {
       for (var cache : managers.cachesNamed(name)) {
         if (!managers.isLocal(cache) && caches.selects(name)) {
           (managers.isSharedStore(cache) ? stores : unknown).add(name);
+          // If the name is shared, this cache may wrap one that gets the evictions.
+          if (!managers.isSharedStore(cache)
+              && Stores.hasLocalStore(cache)
+              && !caches.isShared(name)) {
+            stale.add(name);
+          }
         }
       }
     }
+    UnknownKinds.refuse(stale);
     var others =
         managers.all().stream()
             .filter(manager -> !Stores.createsLocalCaches(manager))

@@ -5,7 +5,9 @@ import io.memberlist.spring.cluster.ClusterEventTypes;
 import io.memberlist.spring.cluster.ClusterEventsMissedEvent;
 import io.memberlist.spring.cluster.ReceivedClusterEvent;
 import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,8 +17,8 @@ import org.springframework.core.ResolvableType;
 import org.springframework.transaction.event.TransactionalApplicationListener;
 
 /**
- * Warns of transactional listeners for cluster events. Spring skips them, because those events
- * arrive outside a transaction.
+ * Finds transactional listeners for cluster events. Spring skips them, because those events arrive
+ * outside a transaction.
  */
 public final class TransactionalListeners {
 
@@ -25,8 +27,9 @@ public final class TransactionalListeners {
   private TransactionalListeners() {}
 
   /**
-   * Warns if a transactional listener would miss cluster events. Inspects the beans only if the
-   * context has any transactional listener.
+   * Warns if a transactional listener would miss cluster events, and throws if only the starter
+   * publishes its event, so that it can never run. Inspects the beans only if the context has any
+   * transactional listener.
    */
   public static void check(AbstractApplicationContext context, Supplier<ClusterEventTypes> types) {
     if (!CallerTransaction.PRESENT
@@ -34,29 +37,44 @@ public final class TransactionalListeners {
             .noneMatch(listener -> listener instanceof TransactionalApplicationListener)) {
       return;
     }
-    var methods =
-        new HeardTypes(context)
-            .transactional().entrySet().stream()
-                .filter(each -> each.getValue().stream().anyMatch(it -> isClusterEvent(it, types)))
-                .map(Map.Entry::getKey)
-                .toList();
-    if (!methods.isEmpty()) {
-      log.warn(
-          "These transactional listeners will not run for cluster events, which are delivered"
-              + " outside a transaction: {}. Use @EventListener, since a cluster event is sent only"
-              + " after the commit anyway, or @TransactionalEventListener(fallbackExecution = true)",
-          String.join(", ", methods));
+    var listeners = new HeardTypes(context).transactional();
+    var neverRun = methods(listeners, TransactionalListeners::isOfStarter);
+    if (!neverRun.isEmpty()) {
+      throw new IllegalStateException(textOf(neverRun));
+    }
+    var skipped = methods(listeners, event -> isClusterEvent(event, types));
+    if (!skipped.isEmpty()) {
+      log.warn(textOf(skipped));
     }
   }
 
-  private static boolean isClusterEvent(ResolvableType event, Supplier<ClusterEventTypes> types) {
+  private static List<String> methods(
+      Map<String, List<ResolvableType>> listeners, Predicate<Class<?>> event) {
+    return listeners.entrySet().stream()
+        .filter(each -> each.getValue().stream().map(it -> payloadOf(it)).anyMatch(event))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private static Class<?> payloadOf(ResolvableType event) {
     var type = event.toClass();
-    if (type == PayloadApplicationEvent.class) {
-      return isClusterEvent(event.getGeneric(), types);
-    }
+    return type == PayloadApplicationEvent.class ? payloadOf(event.getGeneric()) : type;
+  }
+
+  private static String textOf(List<String> methods) {
+    return "These transactional listeners will not run for cluster events, which are delivered"
+        + " outside a transaction: "
+        + String.join(", ", methods)
+        + ". Use @EventListener, since a cluster event is sent only after the commit anyway, or"
+        + " @TransactionalEventListener(fallbackExecution = true)";
+  }
+
+  private static boolean isOfStarter(Class<?> type) {
+    return type == ReceivedClusterEvent.class || type == ClusterEventsMissedEvent.class;
+  }
+
+  private static boolean isClusterEvent(Class<?> type, Supplier<ClusterEventTypes> types) {
     return type.isAnnotationPresent(ClusterEvent.class)
-        || type == ReceivedClusterEvent.class
-        || type == ClusterEventsMissedEvent.class
         || (Modifier.isAbstract(type.getModifiers())
             && !HeardTypes.isOfSpring(type)
             && hasClusterEvents(type, types));

@@ -1,12 +1,12 @@
 package io.memberlist.spring.internal.transaction;
 
+import io.memberlist.cluster.internal.eviction.Eviction;
+import io.memberlist.cluster.internal.eviction.WaitingEvictions;
 import io.memberlist.cluster.internal.handoff.HandOff;
 import io.memberlist.cluster.internal.handoff.NoThreadException;
 import io.memberlist.internal.guard.CleanThreads;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,7 +17,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,14 +33,11 @@ import org.springframework.transaction.reactive.TransactionalOperator;
  * eviction is a plain method call, which cannot tell which reactive transaction it belongs to.
  * Repeats are harmless, so it is repeated for every open transaction. Works without spring-tx and
  * Reactor. Thread-safe.
- *
- * @param <T> an eviction; equal ones are repeated once
  */
-public final class CommitRepeats<T> implements AutoCloseable {
+public final class CommitRepeats implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
-  static final int MOST_REMEMBERED = 10_000;
   private static final long PAUSE_MILLIS = 50;
   private static final long NONE = Long.MAX_VALUE;
 
@@ -51,19 +47,9 @@ public final class CommitRepeats<T> implements AutoCloseable {
    */
   private record Commit(long begunAt, BooleanSupplier completed) {}
 
-  private final Consumer<T> sender;
-  private final UnaryOperator<T> clearOf;
-  private final Consumer<T> onOverflow;
+  private final Consumer<Eviction> sender;
   private final Executor afterPause;
-
-  /** The evictions that may need repeating, oldest first, with their sequence numbers. */
-  private final Map<T, Long> remembered = new LinkedHashMap<>();
-
-  /**
-   * For each cache, the sequence number of the last eviction dropped from {@code remembered}. The
-   * key is the eviction that clears that cache.
-   */
-  private final Map<T, Long> forgotten = new HashMap<>();
+  private final WaitingEvictions remembered = new WaitingEvictions();
 
   /**
    * The sequence number at which each open transaction began. Weak, because an application may
@@ -77,29 +63,18 @@ public final class CommitRepeats<T> implements AutoCloseable {
   private final Set<Object> watchedManagers =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-  private long number;
   private long dueAfter = NONE;
   private boolean pausing;
   private boolean scheduled;
   private boolean closed;
 
-  /**
-   * Creates an instance that watches no manager yet.
-   *
-   * @param sender sends a repeat
-   * @param clearOf maps an eviction to one that clears its whole cache
-   * @param onOverflow called with that clearing eviction when too many evictions accumulate during
-   *     a transaction, so that its commit must clear the whole cache
-   */
-  public CommitRepeats(Consumer<T> sender, UnaryOperator<T> clearOf, Consumer<T> onOverflow) {
-    this(sender, clearOf, onOverflow, timer());
+  /** Creates an instance that watches no manager yet. {@code sender} sends a repeat. */
+  public CommitRepeats(Consumer<Eviction> sender) {
+    this(sender, timer());
   }
 
-  CommitRepeats(
-      Consumer<T> sender, UnaryOperator<T> clearOf, Consumer<T> onOverflow, Executor afterPause) {
-    this.onOverflow = onOverflow;
+  CommitRepeats(Consumer<Eviction> sender, Executor afterPause) {
     this.sender = sender;
-    this.clearOf = clearOf;
     this.afterPause = afterPause;
   }
 
@@ -144,51 +119,14 @@ public final class CommitRepeats<T> implements AutoCloseable {
   }
 
   /** Records an eviction being sent, so that it is repeated if an open transaction commits. */
-  public synchronized void remember(T eviction) {
-    if (open.isEmpty()) {
-      return;
+  public synchronized void remember(Eviction eviction) {
+    if (!open.isEmpty()) {
+      remembered.add(eviction);
     }
-    remembered.remove(eviction);
-    remembered.put(eviction, ++number);
-    if (remembered.size() > MOST_REMEMBERED) {
-      var oldest = remembered.entrySet().iterator().next();
-      forget(oldest.getKey(), oldest.getValue());
-    }
-  }
-
-  /**
-   * Drops a remembered eviction for lack of room. A transaction that began before that eviction
-   * must then clear the whole cache when it commits. Dropping is routine under load, so this warns
-   * only if there is such a transaction.
-   */
-  private void forget(T eviction, long at) {
-    remembered.remove(eviction);
-    var clear = clearOf.apply(eviction);
-    var previous = forgotten.put(clear, at);
-    long earliest = earliestBegin();
-    if (at > earliest && (previous == null || previous <= earliest)) {
-      log.warn(
-          "More than {} keys were evicted while one reactive transaction was open, so the other"
-              + " members clear a whole cache if it commits: {}. Keep such transactions shorter",
-          MOST_REMEMBERED,
-          clear);
-      onOverflow.accept(clear);
-    }
-  }
-
-  private long earliestBegin() {
-    long earliest = dueAfter;
-    for (long begunAt : open.values()) {
-      earliest = Math.min(earliest, begunAt);
-    }
-    for (var commit : committing.values()) {
-      earliest = Math.min(earliest, commit.begunAt);
-    }
-    return earliest;
   }
 
   private synchronized void begun(Object transaction) {
-    open.put(transaction, number);
+    open.put(transaction, remembered.number());
   }
 
   private synchronized void rolledBack(Object transaction) {
@@ -198,7 +136,7 @@ public final class CommitRepeats<T> implements AutoCloseable {
 
   private synchronized void committing(Object transaction, BooleanSupplier completed) {
     var begunAt = open.remove(transaction);
-    if (begunAt != null && begunAt < number) {
+    if (begunAt != null && begunAt < remembered.number()) {
       committing.put(transaction, new Commit(begunAt, completed));
       schedule();
     }
@@ -210,7 +148,7 @@ public final class CommitRepeats<T> implements AutoCloseable {
    * running. All commits during that pause share the next batch.
    */
   private void committed(Object transaction) {
-    List<T> batch;
+    List<Eviction> batch;
     synchronized (this) {
       var commit = committing.remove(transaction);
       if (commit == null) {
@@ -223,7 +161,7 @@ public final class CommitRepeats<T> implements AutoCloseable {
   }
 
   private void endPause() {
-    List<T> batch;
+    List<Eviction> batch;
     synchronized (this) {
       scheduled = false;
       batch = takeBatch();
@@ -245,7 +183,7 @@ public final class CommitRepeats<T> implements AutoCloseable {
     }
   }
 
-  private List<T> takeBatch() {
+  private List<Eviction> takeBatch() {
     // Poll for completed commits, because Spring calls no listener if an afterCommit callback
     // throws.
     for (var commits = committing.values().iterator(); commits.hasNext(); ) {
@@ -255,7 +193,7 @@ public final class CommitRepeats<T> implements AutoCloseable {
         commits.remove();
       }
     }
-    var batch = dueAfter == NONE ? List.<T>of() : evictionsAfter(dueAfter);
+    var batch = dueAfter == NONE ? List.<Eviction>of() : remembered.since(dueAfter);
     dueAfter = NONE;
     pausing = !batch.isEmpty();
     if (pausing || !committing.isEmpty()) {
@@ -265,33 +203,14 @@ public final class CommitRepeats<T> implements AutoCloseable {
     return batch;
   }
 
-  private List<T> evictionsAfter(long begunAt) {
-    var clears = new ArrayList<T>();
-    forgotten.forEach(
-        (clear, last) -> {
-          if (last > begunAt) {
-            clears.add(clear);
-          }
-        });
-    var batch = new ArrayList<>(clears);
-    remembered.forEach(
-        (eviction, at) -> {
-          if (at > begunAt && !clears.contains(clearOf.apply(eviction))) {
-            batch.add(eviction);
-          }
-        });
-    return batch;
-  }
-
   private void forgetIfIdle() {
-    if (!remembered.isEmpty() && open.isEmpty() && committing.isEmpty() && dueAfter == NONE) {
+    if (open.isEmpty() && committing.isEmpty() && dueAfter == NONE) {
       remembered.clear();
-      forgotten.clear();
     }
   }
 
   /** Sends a batch and only logs failures, because the transaction has already committed. */
-  private void send(List<T> batch) {
+  private void send(List<Eviction> batch) {
     try {
       batch.forEach(sender);
     } catch (RuntimeException e) {
@@ -312,7 +231,7 @@ public final class CommitRepeats<T> implements AutoCloseable {
   }
 
   /** Loaded only if spring-tx is present. */
-  private record Listener(CommitRepeats<?> repeats) implements TransactionExecutionListener {
+  private record Listener(CommitRepeats repeats) implements TransactionExecutionListener {
 
     static void requireManager(ListableBeanFactory beans) {
       var operators =
@@ -330,7 +249,7 @@ public final class CommitRepeats<T> implements AutoCloseable {
       }
     }
 
-    static void addToExisting(ListableBeanFactory beans, CommitRepeats<?> repeats) {
+    static void addToExisting(ListableBeanFactory beans, CommitRepeats repeats) {
       BeanFactoryUtils.beansOfTypeIncludingAncestors(
               beans, ReactiveTransactionManager.class, false, false)
           .values()
@@ -341,7 +260,7 @@ public final class CommitRepeats<T> implements AutoCloseable {
      * Adds the listener to a copy of the manager's list, because other threads may be iterating
      * over it.
      */
-    static void addTo(Object bean, CommitRepeats<?> repeats) {
+    static void addTo(Object bean, CommitRepeats repeats) {
       if (bean instanceof ReactiveTransactionManager
           && bean instanceof ConfigurableTransactionManager manager) {
         var listener = new Listener(repeats);

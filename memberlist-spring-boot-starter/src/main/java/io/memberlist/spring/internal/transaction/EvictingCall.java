@@ -48,6 +48,12 @@ public final class EvictingCall {
     task.run();
   }
 
+  /** Returns whether the events of a committed transaction wait for this thread's evictions. */
+  static boolean holdsEvents() {
+    var call = CURRENT.get();
+    return call != null && call.held != null;
+  }
+
   private boolean isInOwnTransaction() {
     return Transactions.PRESENT
         && TransactionSynchronizationManager.isActualTransactionActive()

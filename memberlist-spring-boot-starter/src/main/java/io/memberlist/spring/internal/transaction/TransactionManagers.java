@@ -40,6 +40,20 @@ public final class TransactionManagers {
     }
   }
 
+  /** Lets {@link HeldEvictions} see when a blocking manager's transaction encloses another. */
+  public static void watchNesting(Object bean) {
+    if (Transactions.PRESENT && bean instanceof AbstractPlatformTransactionManager manager) {
+      EnclosingScopes.watch(manager);
+    }
+  }
+
+  /** Like {@link #watchNesting}, for the managers that no post-processor has seen. */
+  public static void watchExistingNesting(ConfigurableListableBeanFactory beans) {
+    if (Transactions.PRESENT) {
+      Beans.forExisting(beans, TransactionManagers::watchNesting);
+    }
+  }
+
   /** Lets a rollback of a nested reactive transaction drop the tasks that it has held back. */
   public void watchSavepoints() {
     var watched = beans;
@@ -70,6 +84,10 @@ public final class TransactionManagers {
     /** Passes on the existing beans now, a parent context's too, and later ones when they exist. */
     static void forEach(ConfigurableListableBeanFactory beans, Consumer<Object> action) {
       beans.addBeanPostProcessor(new Beans(action));
+      forExisting(beans, action);
+    }
+
+    static void forExisting(ConfigurableListableBeanFactory beans, Consumer<Object> action) {
       for (Object each = beans;
           each instanceof ConfigurableListableBeanFactory factory;
           each = factory.getParentBeanFactory()) {

@@ -2,8 +2,8 @@
  * Finds the caller's transaction, blocking or reactive, and holds tasks back until it ends.
  *
  * <p>After the commit, a blocking transaction sends its cache evictions before its cluster events.
- * {@code EvictingCall} delays those events until the transactional method's cache annotations have
- * evicted.
+ * {@code HeldEvictions} has the rules for several transactions. {@code EvictingCall} delays those
+ * events until the transactional method's cache annotations have evicted.
  *
  * <p>In reactive code, {@code SubscriberTransactions} serves {@code ReactiveClusterEventPublisher},
  * {@code R2dbcSavepoints} tells it of nested transactions, and {@code CommitRepeats} repeats

@@ -25,7 +25,7 @@ class LoadsTest {
   private final SharedCaches caches = new SharedCaches(Set.of("prices"), eviction -> {});
 
   private Cache prices(CacheManager manager) {
-    return ((CacheManager) caches.intercept(manager)).getCache("prices");
+    return ((CacheManager) caches.intercept(manager, "bean")).getCache("prices");
   }
 
   private static CacheManager asyncCaffeine() {

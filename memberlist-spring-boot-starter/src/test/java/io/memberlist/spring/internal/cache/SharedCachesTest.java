@@ -49,7 +49,8 @@ class SharedCachesTest {
   void aSecondResetIsSentAlthoughTheFirstHasRemovedTheCache() {
     var sent = new ArrayList<Eviction>();
     var caches = new SharedCaches(Set.of("prices"), sent::add);
-    var manager = (ConcurrentMapCacheManager) caches.intercept(new ConcurrentMapCacheManager());
+    var manager =
+        (ConcurrentMapCacheManager) caches.intercept(new ConcurrentMapCacheManager(), "bean");
     var prices = manager.getCache("prices");
 
     manager.resetCaches();
@@ -63,7 +64,7 @@ class SharedCachesTest {
     var caches = new SharedCaches(Set.of("prices"), eviction -> {});
     var manager = new ConcurrentMapCacheManager("prices");
     var kept = new WeakReference<>(manager);
-    ((CacheManager) caches.intercept(manager)).getCache("prices").put("tea", 1);
+    ((CacheManager) caches.intercept(manager, "bean")).getCache("prices").put("tea", 1);
     manager = null;
 
     await()
@@ -87,7 +88,8 @@ class SharedCachesTest {
                   public void clear() {
                     clears.incrementAndGet();
                   }
-                });
+                },
+                "bean");
     var keys = Collections.nCopies(100, new KeyText("of a later version", "tea"));
 
     assertThat(keys).noneMatch(key -> caches.evict("prices", key));

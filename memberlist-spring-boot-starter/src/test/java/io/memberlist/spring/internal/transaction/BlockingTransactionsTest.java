@@ -9,6 +9,7 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 import static org.springframework.transaction.support.AbstractPlatformTransactionManager.SYNCHRONIZATION_ALWAYS;
 import static org.springframework.transaction.support.AbstractPlatformTransactionManager.SYNCHRONIZATION_NEVER;
 
+import io.memberlist.cluster.internal.eviction.Eviction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -58,6 +59,10 @@ class BlockingTransactionsTest {
         });
   }
 
+  private void evict(String cache) {
+    new HeldEvictions(eviction -> sent.add(eviction.cache())).send(new Eviction(cache, null), true);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {SYNCHRONIZATION_ALWAYS, SYNCHRONIZATION_NEVER})
   void onlyWhatANestedTransactionDidIsUndoneWithIt(int synchronization) {
@@ -89,7 +94,7 @@ class BlockingTransactionsTest {
           for (int i = 1; i <= 2; i++) {
             var eviction = "eviction " + i;
             send("event " + i);
-            Transactions.evictUnlessRolledBack(() -> sent.add(eviction));
+            evict(eviction);
           }
         });
 
@@ -133,7 +138,7 @@ class BlockingTransactionsTest {
     Runnable change =
         () -> {
           send("event");
-          Transactions.evictUnlessRolledBack(() -> sent.add("eviction"));
+          evict("eviction");
         };
 
     transaction(PROPAGATION_REQUIRED, false, change);
@@ -290,10 +295,7 @@ class BlockingTransactionsTest {
   void theEvictionsOfATransactionWaitForItsOwnCallbacksOnly() {
     Runnable callback =
         () -> {
-          transaction(
-              PROPAGATION_REQUIRES_NEW,
-              true,
-              () -> Transactions.evictUnlessRolledBack(() -> sent.add("inner")));
+          transaction(PROPAGATION_REQUIRES_NEW, true, () -> evict("inner"));
           sent.add("callback");
         };
 
@@ -301,7 +303,7 @@ class BlockingTransactionsTest {
         PROPAGATION_REQUIRED,
         true,
         () -> {
-          Transactions.evictUnlessRolledBack(() -> sent.add("outer"));
+          evict("outer");
           afterCommit(callback);
         });
 

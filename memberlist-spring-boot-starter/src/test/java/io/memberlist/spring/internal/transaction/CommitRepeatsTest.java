@@ -2,6 +2,9 @@ package io.memberlist.spring.internal.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.cluster.internal.eviction.Eviction;
+import io.memberlist.cluster.internal.eviction.KeyText;
+import io.memberlist.cluster.internal.eviction.WaitingEvictions;
 import io.memberlist.spring.test.ReactiveDatabase;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -9,24 +12,26 @@ import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
-@ExtendWith(OutputCaptureExtension.class)
 class CommitRepeatsTest {
 
   private final List<String> repeated = new ArrayList<>();
   private final Queue<Runnable> timer = new ArrayDeque<>();
   private final ReactiveDatabase database = ReactiveDatabase.immediate();
-  private final List<String> overflows = new ArrayList<>();
-  private final CommitRepeats<String> repeats =
-      new CommitRepeats<>(repeated::add, key -> key.charAt(0) + "*", overflows::add, timer::add);
+  private final CommitRepeats repeats =
+      new CommitRepeats(
+          sent -> repeated.add(sent.key() == null ? sent.cache() + "*" : sent.key().text()),
+          timer::add);
+
+  /** The key's first letter names its cache. */
+  private void remember(String key) {
+    repeats.remember(new Eviction(key.substring(0, 1), new KeyText("text", key)));
+  }
 
   @BeforeEach
   void watch() {
@@ -53,12 +58,11 @@ class CommitRepeatsTest {
 
   @Test
   void aCommitRepeatsWhatWasEvictedWhileItsTransactionWasOpen() {
-    repeats.remember("before");
+    remember("before");
     var undone = begin();
-    repeats.remember("earlier");
+    remember("earlier");
     var transaction = begin();
-    repeats.remember("during");
-    repeats.remember("during");
+    remember("during");
     undone.tryEmitError(new ArithmeticException()).orThrow();
     assertThat(repeated).isEmpty();
 
@@ -72,7 +76,7 @@ class CommitRepeatsTest {
   @Test
   void theCommitsDuringAPauseShareOneRepeat() {
     var transactions = List.of(begin(), begin(), begin(), begin());
-    repeats.remember("key");
+    remember("key");
 
     transactions.forEach(CommitRepeatsTest::commit);
     assertThat(repeated).hasSize(1);
@@ -84,7 +88,7 @@ class CommitRepeatsTest {
   @Test
   void closingSendsWhatIsDueAndLeavesTheManager() {
     var transactions = List.of(begin(), begin());
-    repeats.remember("key");
+    remember("key");
     transactions.forEach(CommitRepeatsTest::commit);
 
     repeats.close();
@@ -106,7 +110,7 @@ class CommitRepeatsTest {
         begin(
             TransactionSynchronizationManager.forCurrentTransaction()
                 .doOnNext(current -> current.registerSynchronization(failing)));
-    repeats.remember("key");
+    remember("key");
 
     commit(transaction);
     timer.remove().run();
@@ -119,35 +123,31 @@ class CommitRepeatsTest {
     var earlier = begin();
     for (int round = 0; round < 12; round++) {
       var later = begin();
-      for (int i = 0; i < CommitRepeats.MOST_REMEMBERED / 10; i++) {
-        repeats.remember("a" + round + "-" + i);
+      for (int i = 0; i < WaitingEvictions.MOST_KEYS / 10; i++) {
+        remember("a" + round + "-" + i);
       }
       commit(earlier);
       timer.remove().run();
       earlier = later;
     }
 
-    assertThat(overflows).isEmpty();
+    assertThat(repeated).doesNotContain("a*");
   }
 
   @Test
-  void onlyATransactionThatOutlastsTheBoundClearsACache(CapturedOutput output) {
+  void onlyATransactionThatOutlastsTheBoundClearsACache() {
     var slow = begin();
-    for (int i = 0; i < CommitRepeats.MOST_REMEMBERED; i++) {
-      repeats.remember("a" + i);
+    for (int i = 0; i < WaitingEvictions.MOST_KEYS; i++) {
+      remember("a" + i);
     }
     var quick = begin();
-    assertThat(output).doesNotContain("More than");
-    repeats.remember("b1");
-    assertThat(output).containsOnlyOnce("More than");
-    assertThat(overflows).containsExactly("a*");
+    remember("a-last");
     commit(quick);
-    assertThat(repeated).containsExactly("b1");
+    assertThat(repeated).containsExactly("a-last");
 
     commit(slow);
     timer.remove().run();
 
-    assertThat(repeated).containsExactly("b1", "a*", "b1");
-    assertThat(output).contains("More than 10000 keys", "commits: a*");
+    assertThat(repeated).containsExactly("a-last", "a*");
   }
 }

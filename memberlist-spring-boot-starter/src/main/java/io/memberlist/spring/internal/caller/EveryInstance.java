@@ -1,4 +1,4 @@
-package io.memberlist.spring.internal;
+package io.memberlist.spring.internal.caller;
 
 /**
  * Tells whether the calling thread is in code that every instance runs, such as a listener of a

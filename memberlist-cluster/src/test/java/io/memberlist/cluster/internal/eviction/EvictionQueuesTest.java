@@ -1,0 +1,80 @@
+package io.memberlist.cluster.internal.eviction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.test.VirtualCluster;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Three caches, each filled from the one before as soon as it has lost its entry. */
+class EvictionQueuesTest implements LocalCaches {
+
+  private static final List<String> LAYERS = List.of("inner", "middle", "outer");
+
+  private final int[] cached = new int[LAYERS.size()];
+  private int database;
+
+  @Test
+  void noBurstOfClearsLeavesAnOldValue() {
+    try (var cluster = VirtualCluster.of(1).nodes(1).started()) {
+      var channel = cluster.nodes().get(0).memberlist().channel("test", ChannelHandler.NONE);
+      var queues = new EvictionQueues(channel, this);
+      for (int seed = 0; seed < 2_000; seed++) {
+        var burst = burst(new Random(seed));
+        channel.execute(() -> burst.subList(0, 3).forEach(it -> queues.add("a", it, () -> {})));
+        channel.execute(() -> database++);
+        channel.execute(
+            () -> burst.subList(3, burst.size()).forEach(it -> queues.add("a", it, () -> {})));
+        cluster.advance(Duration.ofSeconds(2));
+
+        assertThat(cached).as("seed %d: %s", seed, burst).containsOnly(database);
+      }
+    }
+  }
+
+  /** Three unrelated evictions, and then a change from the inside out, with more in between. */
+  private static List<Eviction> burst(Random random) {
+    var burst = new ArrayList<Eviction>();
+    for (int i = 0; i < 3; i++) {
+      burst.add(any(LAYERS.get(random.nextInt(3)), random));
+    }
+    for (var layer : LAYERS) {
+      burst.add(any(layer, random));
+      for (int i = random.nextInt(3); i > 0; i--) {
+        burst.add(any(LAYERS.get(random.nextInt(3)), random));
+      }
+    }
+    return burst;
+  }
+
+  private static Eviction any(String cache, Random random) {
+    return new Eviction(cache, random.nextBoolean() ? null : new KeyText("text", "tea"));
+  }
+
+  @Override
+  public Set<String> names() {
+    return Set.copyOf(LAYERS);
+  }
+
+  @Override
+  public void clear(String cache) {
+    int layer = LAYERS.indexOf(cache);
+    cached[layer] = layer == 0 ? database : cached[layer - 1];
+  }
+
+  @Override
+  public boolean evict(String cache, KeyText key) {
+    clear(cache);
+    return true;
+  }
+
+  @Override
+  public void search(String cache, List<KeyText> keys) {
+    throw new AssertionError("every key is found at once");
+  }
+}

@@ -1,0 +1,38 @@
+package io.memberlist.spring.internal.cache;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import org.springframework.cache.Cache;
+
+/** Wraps the shared caches of one manager or resolver, and reuses the latest proxy of each name. */
+final class CacheProxies implements UnaryOperator<Cache> {
+
+  private record Proxied(Cache target, Cache proxy) {}
+
+  private final SharedCaches caches;
+  private final Map<String, Proxied> latest = new ConcurrentHashMap<>();
+
+  CacheProxies(SharedCaches caches) {
+    this.caches = caches;
+  }
+
+  @Override
+  public Cache apply(Cache cache) {
+    var name = cache.getName();
+    var known = name == null ? null : latest.get(name);
+    if (known != null && Decorators.areAlike(known.target, cache)) {
+      return known.proxy;
+    }
+    if (!caches.needsProxy(cache)) {
+      return cache;
+    }
+    var proxy = new CacheCalls(caches, name, cache).proxy();
+    latest.put(name, new Proxied(cache, proxy));
+    return proxy;
+  }
+
+  void forget(String name) {
+    latest.remove(name);
+  }
+}

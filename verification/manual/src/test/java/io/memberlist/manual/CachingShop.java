@@ -1,0 +1,214 @@
+package io.memberlist.manual;
+
+import io.memberlist.Config;
+import io.memberlist.Memberlist;
+import io.memberlist.spring.cluster.CacheClearedEvent;
+import io.memberlist.spring.cluster.CacheEvictions;
+import io.memberlist.test.VirtualCluster;
+import io.memberlist.test.VirtualNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javax.cache.annotation.CacheKey;
+import javax.cache.annotation.CacheResult;
+import javax.cache.configuration.MutableConfiguration;
+import org.ehcache.jsr107.EhcacheCachingProvider;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.jcache.JCacheCacheManager;
+import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import reactor.core.publisher.Mono;
+
+/** Instances with Spring's caching in virtual time, and a map as their database. */
+final class CachingShop implements AutoCloseable {
+
+  enum Kind {
+    MAP,
+    CAFFEINE,
+    ASYNC_CAFFEINE,
+    EHCACHE,
+    TRANSACTION_AWARE;
+
+    CacheManager manager() {
+      return switch (this) {
+        case MAP -> new ConcurrentMapCacheManager();
+        case CAFFEINE -> new CaffeineCacheManager();
+        case TRANSACTION_AWARE -> new TransactionAwareCacheManagerProxy(CAFFEINE.manager());
+        case ASYNC_CAFFEINE -> {
+          var manager = new CaffeineCacheManager();
+          manager.setAsyncCacheMode(true);
+          yield manager;
+        }
+        case EHCACHE -> {
+          var stores = new EhcacheCachingProvider().getCacheManager();
+          for (var name : List.of("prices", "users", "countries")) {
+            stores.createCache(name, new MutableConfiguration<>());
+          }
+          yield new JCacheCacheManager(stores);
+        }
+      };
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @EnableCaching
+  static class Caching {}
+
+  static class Prices {
+    @Cacheable(cacheNames = "prices", key = "#p0")
+    public String plain(Object key, Supplier<String> load) {
+      return load.get();
+    }
+
+    @Cacheable(cacheNames = "prices", key = "#p0", cacheManager = "cacheManager")
+    public String ofNamedManager(String key, Supplier<String> load) {
+      return load.get();
+    }
+
+    @Cacheable(cacheNames = "prices", key = "#p0", sync = true)
+    public String synced(String key, Supplier<String> load) {
+      return load.get();
+    }
+
+    @CacheResult(cacheName = "prices")
+    public String ofJCache(@CacheKey String key, Supplier<String> load) {
+      return load.get();
+    }
+
+    @Cacheable(cacheNames = "prices", key = "#p0")
+    public CompletableFuture<String> future(String key, CompletableFuture<String> load) {
+      return load;
+    }
+
+    @Cacheable(cacheNames = "prices", key = "#p0")
+    public Mono<String> mono(String key, CompletableFuture<String> load) {
+      return Mono.fromFuture(load);
+    }
+  }
+
+  final class Instance {
+    final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+    final List<String> cleared = new CopyOnWriteArrayList<>();
+    final VirtualNode node = cluster.add("shop-" + all.size());
+
+    private Instance() {
+      context.getBeanFactory().registerSingleton("node", node.memberlist());
+      context.registerBean(
+          CacheEvictions.class,
+          () ->
+              new CacheEvictions(
+                  Set.of(),
+                  Set.of(),
+                  Set.of(),
+                  () -> List.of(event -> ""),
+                  () -> context.getBeanProvider(CacheManager.class)));
+      context.registerBean("cacheManager", CacheManager.class, kind::manager);
+      for (var name : List.of("first", "second")) {
+        var source = new DriverManagerDataSource("jdbc:h2:mem:");
+        context.registerBean(
+            name, PlatformTransactionManager.class, () -> new DataSourceTransactionManager(source));
+      }
+      context.register(Caching.class, Prices.class);
+      context.addApplicationListener(
+          event -> {
+            if (event instanceof CacheClearedEvent clear) {
+              cleared.add(clear.getCacheName() + " " + clear.getCause());
+            }
+          });
+      context.refresh();
+    }
+
+    Memberlist memberlist() {
+      return node.memberlist();
+    }
+
+    Cache cache(String name) {
+      return context.getBean(CacheManager.class).getCache(name);
+    }
+
+    Prices prices() {
+      return context.getBean(Prices.class);
+    }
+
+    TransactionTemplate transactions(String manager) {
+      return new TransactionTemplate(context.getBean(manager, PlatformTransactionManager.class));
+    }
+
+    /** Reads through {@code @Cacheable}. */
+    String price(String key) {
+      return prices().plain(key, () -> load(key));
+    }
+
+    /** Reads through the {@code Cache} API. */
+    String user(String key) {
+      var role = cache("users").get(key, String.class);
+      if (role == null) {
+        role = load(key);
+        cache("users").put(key, role);
+      }
+      return role;
+    }
+  }
+
+  final VirtualCluster cluster;
+  final Map<String, String> database = new ConcurrentHashMap<>();
+  final AtomicInteger loads = new AtomicInteger();
+  private final List<Instance> all = new ArrayList<>();
+  private final Kind kind;
+
+  CachingShop(Kind kind, long seed) {
+    this.kind = kind;
+    cluster = VirtualCluster.of(seed).preset(() -> Config.lan().withImprovements()).nodes(0).off();
+  }
+
+  Instance start() {
+    return start(instance -> {});
+  }
+
+  Instance start(Consumer<Instance> beforeItsNodeStarts) {
+    var instance = new Instance();
+    all.add(instance);
+    beforeItsNodeStarts.accept(instance);
+    instance.node.restart();
+    settle();
+    return instance;
+  }
+
+  /** Returns a new object each time, as a database does. */
+  String load(String key) {
+    loads.incrementAndGet();
+    return new String(database.getOrDefault(key, "old").toCharArray());
+  }
+
+  void settle() {
+    cluster.advance(Duration.ofSeconds(1));
+  }
+
+  static void onAnotherThread(Runnable work) {
+    CompletableFuture.runAsync(work, task -> new Thread(task).start()).join();
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+    all.forEach(instance -> instance.context.close());
+  }
+}

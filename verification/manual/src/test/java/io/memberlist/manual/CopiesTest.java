@@ -1,0 +1,351 @@
+package io.memberlist.manual;
+
+import static io.memberlist.manual.CachingShop.onAnotherThread;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.manual.CachingShop.Instance;
+import io.memberlist.manual.CachingShop.Kind;
+import io.memberlist.spring.cluster.CacheEvictions;
+import java.io.Serializable;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.transaction.TransactionDefinition;
+
+/** In virtual time: a cache that reloads keeps no stale copy, and loses no fresh one. */
+@Tag("long")
+class CopiesTest {
+
+  private CachingShop shop;
+  private Instance a;
+  private Instance b;
+
+  private void start(Kind kind) {
+    shop = new CachingShop(kind, 1);
+    a = shop.start();
+    b = shop.start();
+  }
+
+  @AfterEach
+  void end() {
+    shop.close();
+  }
+
+  /** Changes a row on the first instance, and lets the eviction arrive. */
+  private void change(String cache, String key) {
+    shop.database.put(key, "new");
+    a.cache(cache).evict(key);
+    shop.settle();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void fillsStayLocalAndAChangeEvicts(Kind kind) {
+    start(kind);
+    var all = List.of(a, b, shop.start());
+    for (int i = 0; i < 12; i++) {
+      var each = all.get(i % 3);
+      each.cache("users").put("ann", each.user("ann")); // as Spring Security does
+      each.price("tea");
+      shop.settle();
+    }
+    assertThat(shop.loads).hasValue(6);
+
+    shop.database.putAll(Map.of("ann", "new", "tea", "new"));
+    a.user("ann");
+    a.cache("users").put("ann", "new");
+    a.cache("prices").put("tea", "new");
+    shop.settle();
+
+    assertThat(all).allMatch(it -> it.user("ann").equals("new") && it.price("tea").equals("new"));
+    assertThat(shop.loads).hasValue(10);
+  }
+
+  @Test
+  void aMissExcusesOnePutOnAnyThreadForThirtySeconds() {
+    start(Kind.CAFFEINE);
+    a.user("first");
+    var keys = List.of("once", "twice", "late", "absent");
+    keys.forEach(b::user);
+    var users = a.cache("users");
+
+    users.get("late");
+    shop.cluster.advance(ofSeconds(31));
+    users.put("late", "new");
+    users.get("once");
+    onAnotherThread(() -> users.put("once", "new"));
+    users.get("twice");
+    users.put("twice", "old");
+    users.put("twice", "new");
+    users.putIfAbsent("absent", "new");
+    shop.settle();
+
+    assertThat(keys)
+        .filteredOn(key -> b.cache("users").get(key) != null)
+        .containsExactly("once", "absent");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aCachedNullIsNoMiss(Kind kind) {
+    start(kind);
+    for (var each : List.of(a, b)) {
+      each.cache("users").get("ann");
+      each.cache("users").put("ann", null);
+    }
+
+    assertThat(a.cache("users").get("ann", String.class)).isNull();
+    a.cache("users").put("ann", "new");
+    shop.settle();
+
+    assertThat(b.cache("users").get("ann")).isNull();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void stateIsLeftAlone(Kind kind) {
+    start(kind);
+    for (int i = 0; i < 6; i++) {
+      var each = i % 2 == 0 ? a : b;
+      each.cache("countries").put("NZ", "version " + i);
+      var attempts = each.cache("users").get("ann", Integer.class);
+      each.cache("users").put("ann", attempts == null ? 1 : attempts + 1);
+      each.cache("users").put(new StringBuilder("a key that cannot be sent"), "value");
+      shop.settle();
+    }
+
+    assertThat(a.cache("countries").get("NZ", String.class)).isEqualTo("version 4");
+    assertThat(a.cache("users").get("ann", Integer.class)).isEqualTo(3);
+  }
+
+  private void assertOverlappingLoadIsDiscarded(
+      String cache, BiFunction<String, Supplier<String>, String> read) {
+    for (var key : List.of("rum", "tea")) {
+      read.apply(
+          key,
+          () -> {
+            a.cache(cache).evict("tea");
+            shop.settle();
+            return "old";
+          });
+    }
+
+    assertThat(read.apply("tea", () -> "new")).isEqualTo("new");
+    assertThat(read.apply("rum", () -> "new")).as("the load of another key").isEqualTo("old");
+    b.cache(cache).invalidate();
+    shop.settle();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aLoadThatOverlapsAnEvictionIsDiscarded(Kind kind) {
+    start(kind);
+
+    assertOverlappingLoadIsDiscarded("prices", b.prices()::plain);
+    assertOverlappingLoadIsDiscarded("prices", b.prices()::ofNamedManager);
+    assertOverlappingLoadIsDiscarded("prices", b.prices()::ofJCache);
+    assertOverlappingLoadIsDiscarded(
+        "users",
+        (key, load) -> {
+          if (b.cache("users").get(key) == null) {
+            b.cache("users").put(key, load.get());
+          }
+          var found = b.cache("users").get(key, String.class);
+          return found == null ? "old" : found;
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"MAP", "ASYNC_CAFFEINE"})
+  void soIsThatOfAFutureOrAMono(Kind kind) {
+    start(kind);
+    var answer = new CompletableFuture<String>();
+    var keys = List.of("future", "mono", "future kept", "mono kept");
+    for (var key : keys) {
+      var unused =
+          key.startsWith("future")
+              ? b.prices().future(key, answer)
+              : b.prices().mono(key, answer).toFuture();
+    }
+
+    change("prices", "future");
+    change("prices", "mono");
+    onAnotherThread(() -> answer.complete("old"));
+
+    assertThat(keys).map(b::price).containsExactly("new", "new", "old", "old");
+  }
+
+  @Test
+  void soIsAFillThatATransactionDefers() {
+    start(Kind.TRANSACTION_AWARE);
+
+    b.transactions("first")
+        .executeWithoutResult(
+            status -> {
+              List.of("tea", "rum").forEach(b::price);
+              onAnotherThread(() -> change("prices", "tea"));
+            });
+
+    assertThat(b.cache("prices").get("rum")).isNotNull();
+    assertThat(b.price("tea")).isEqualTo("new");
+  }
+
+  @Test
+  void anotherThreadsEvictionDiscardsALoadButItsOwnDoesNot() {
+    start(Kind.CAFFEINE);
+    var prices = b.cache("prices");
+
+    b.prices().plain("own", () -> after(prices::clear));
+    b.prices().plain("tea", () -> after(() -> onAnotherThread(() -> prices.evict("tea"))));
+
+    assertThat(prices.get("own")).isNotNull();
+    assertThat(prices.get("tea")).isNull();
+  }
+
+  private static String after(Runnable work) {
+    work.run();
+    return "old";
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void copiesFromBeforeTheStartAreDroppedAndAnnounced(Kind kind) {
+    start(kind);
+
+    var c =
+        shop.start(
+            early -> {
+              early.cache("prices").put("tea", "old");
+              early.cache("countries").put("NZ", "New Zealand");
+              early.cache("users").put("tea", "old");
+              change("prices", "tea");
+            });
+
+    assertThat(c.price("tea")).isEqualTo("new");
+    assertThat(c.cache("users").get("tea", () -> shop.load("tea"))).isEqualTo("new");
+    assertThat(c.cache("countries").get("NZ")).isNotNull();
+    shop.settle();
+    assertThat(c.cleared).containsExactly("prices NOT_OPEN", "users NOT_OPEN");
+    assertThat(b.cleared).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anInstanceThatHasLeftKeepsNoCopies(Kind kind) {
+    start(kind);
+    b.cache("countries").put("NZ", "New Zealand");
+    b.price("tea");
+
+    b.memberlist().leave(ofSeconds(5));
+    shop.settle();
+    b.price("tea");
+    b.prices().synced("rum", () -> "old");
+    change("prices", "tea");
+
+    assertThat(b.price("tea")).isEqualTo("new");
+    assertThat(b.prices().synced("rum", () -> "new")).isEqualTo("new");
+    assertThat(b.cache("countries").get("NZ")).isNotNull();
+    b.memberlist().shutdown();
+    b.node.restart();
+    shop.settle();
+    b.price("tea");
+    assertThat(b.cache("prices").get("tea")).as("after a new start").isNotNull();
+  }
+
+  record Sku(String code) implements Serializable {}
+
+  @Test
+  @SuppressWarnings("unchecked")
+  void aRecordKeyThatOnlyTheJCacheHasSeenIsFound() {
+    start(Kind.EHCACHE);
+    var store = (javax.cache.Cache<Object, Object>) b.cache("users").getNativeCache();
+    store.putAll(Map.of(new Sku("tea"), "old", new Sku("rum"), "old"));
+
+    a.cache("users").evict(new Sku("tea"));
+    shop.settle();
+
+    assertThat(store.containsKey(new Sku("tea"))).isFalse();
+    assertThat(store.containsKey(new Sku("rum"))).isTrue();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CAFFEINE", "TRANSACTION_AWARE"})
+  void tooManyEvictionsInATransactionBecomeOneAnnouncedClear(Kind kind) {
+    start(kind);
+    b.cache("countries").put("NZ", "old");
+    b.price("tea");
+
+    a.transactions("first")
+        .executeWithoutResult(
+            status -> {
+              for (int i = 0; i < 10_001; i++) {
+                a.cache("countries").evict(new SimpleKey(i, i));
+                a.cache("prices").evict("rum");
+              }
+            });
+    shop.settle();
+
+    assertThat(b.cleared).containsExactly("countries DROPPED");
+    assertThat(b.cache("countries").get("NZ")).isNull();
+    assertThat(b.cache("prices").get("tea")).isNotNull();
+    assertThat(a.context.getBean(CacheEvictions.class).overflows("countries")).isOne();
+  }
+
+  @Test
+  void anEvictionIsRepeatedAtTheEndOfAScopeWithoutATransaction() {
+    start(Kind.TRANSACTION_AWARE);
+    var supports = a.transactions("first");
+    supports.setPropagationBehavior(TransactionDefinition.PROPAGATION_SUPPORTS);
+
+    supports.executeWithoutResult(
+        status -> {
+          a.cache("prices").evict("tea");
+          onAnotherThread(shop::settle);
+          onAnotherThread(() -> b.price("tea"));
+          shop.database.put("tea", "new");
+        });
+    shop.settle();
+
+    assertThat(b.price("tea")).isEqualTo("new");
+  }
+
+  @Test
+  void aResetOrRemovalReachesCachesThatOnlyOthersHave() {
+    start(Kind.CAFFEINE);
+    var manager = a.context.getBean(CaffeineCacheManager.class);
+    List.of("one", "two").forEach(name -> b.cache(name).put("key", "old"));
+
+    manager.removeCache("one");
+    shop.settle();
+    assertThat(b.cache("one").get("key")).isNull();
+    assertThat(b.cache("two").get("key")).isNotNull();
+
+    manager.resetCaches();
+    shop.settle();
+    assertThat(b.cache("two").get("key")).isNull();
+  }
+
+  @Test
+  void aRemovedCacheThatStaysInUseStaysFresh() {
+    start(Kind.CAFFEINE);
+    var users = b.cache("users");
+    users.put("ann", "old");
+
+    b.context.getBean(CaffeineCacheManager.class).removeCache("users");
+    assertThat(b.context.getBean(CacheEvictions.class).names()).doesNotContain("users");
+    users.get("ann", () -> "old");
+    change("users", "ann");
+
+    assertThat(users.get("ann")).isNull();
+  }
+}
