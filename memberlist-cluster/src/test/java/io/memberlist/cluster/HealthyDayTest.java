@@ -72,7 +72,7 @@ class HealthyDayTest {
         var took =
             app.coordinator
                 .election()
-                .periodic(period.toString(), period, turn -> run(app, period, turn), () -> {})
+                .periodic(period.toString(), period, turn -> run(app, period, turn))
                 .map(turn -> run(app, period, turn))
                 .orElse(Duration.ZERO);
         app.after(

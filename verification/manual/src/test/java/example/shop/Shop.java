@@ -94,6 +94,7 @@ class Shop {
   static class Reports {
     private final AtomicInteger sent = new AtomicInteger();
 
+    @Scheduled(cron = "0 0 0 30 2 *")
     @RunOnCoordinator
     public void send() {
       sent.incrementAndGet();

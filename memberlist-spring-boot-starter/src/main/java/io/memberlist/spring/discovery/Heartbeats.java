@@ -9,6 +9,7 @@ import io.memberlist.spring.event.NodeEvent;
 import io.memberlist.spring.event.NodeLeftEvent;
 import io.memberlist.spring.event.NodeSuspectedEvent;
 import io.memberlist.spring.internal.Listeners;
+import io.memberlist.spring.internal.OwnListener;
 import io.memberlist.spring.internal.thread.ApplicationThreads;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,10 @@ import org.springframework.context.ApplicationListener;
  */
 @Internal
 public final class Heartbeats
-    implements ApplicationListener<MemberlistEvent>, AutoCloseable, AopInfrastructureBean {
+    implements ApplicationListener<MemberlistEvent>,
+        OwnListener,
+        AutoCloseable,
+        AopInfrastructureBean {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 
@@ -78,6 +82,12 @@ public final class Heartbeats
     var threads = ApplicationThreads.of(publisher).numbered("memberlist-" + node + "-heartbeat-");
     // The policy drops a check that is scheduled after close().
     this.timer = new ScheduledThreadPoolExecutor(1, threads, new DiscardPolicy());
+  }
+
+  /** Comes last of the starter's listeners, because it calls those of Spring Cloud's events. */
+  @Override
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE + 1;
   }
 
   @Override

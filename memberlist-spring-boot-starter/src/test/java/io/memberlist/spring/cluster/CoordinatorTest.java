@@ -65,7 +65,7 @@ class CoordinatorTest {
   static class Job {
     final AtomicInteger runs = new AtomicInteger();
 
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void run() {
       runs.incrementAndGet();
     }

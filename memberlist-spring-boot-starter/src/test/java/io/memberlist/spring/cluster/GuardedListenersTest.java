@@ -27,23 +27,23 @@ class GuardedListenersTest {
   static class Lossy implements ApplicationListener<NodeLeftEvent> {
 
     @Override
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void onApplicationEvent(NodeLeftEvent event) {}
 
     @EventListener
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void left(NodeLeftEvent event) {}
 
     @EventListener({NodeJoinedEvent.class, NodeFailedEvent.class})
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void failed() {}
 
     @EventListener
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void changed(NodeEvent event) {}
 
     @EventListener
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void any(MemberlistEvent event) {}
   }
 

@@ -61,14 +61,14 @@ class JobCallbacksTest {
     public void flush() {}
 
     @Override
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void afterPropertiesSet() {}
 
     @Override
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void destroy() {}
 
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void open() {}
 
     @PostConstruct
@@ -141,7 +141,7 @@ class JobCallbacksTest {
   }
 
   static class BesideAGuardedCall extends Plain {
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void called() {}
   }
 

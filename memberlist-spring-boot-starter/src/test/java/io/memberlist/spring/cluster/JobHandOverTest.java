@@ -7,6 +7,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.cluster.Coordinator;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorAutoConfiguration;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorProperties;
 import io.memberlist.spring.discovery.ServiceTags;
 import java.time.Duration;
 import java.time.Instant;
@@ -181,14 +182,21 @@ class JobHandOverTest {
             });
   }
 
+  private static MemberlistCoordinator another(Memberlist node, int minMembers) {
+    var properties = new MemberlistCoordinatorProperties();
+    properties.setSettleTime(Duration.ZERO);
+    properties.setMinMembers(minMembers);
+    return new MemberlistCoordinator(() -> node, properties, null, event -> {});
+  }
+
   @Test
   void aSecondCoordinatorOnTheNodeHasItsOwnSettings() {
     runner.run(
         context -> {
           var bean = acting(context);
           var node = context.getBean(Memberlist.class);
-          try (var like = new MemberlistCoordinator(() -> node, Duration.ZERO, 1, event -> {});
-              var strict = new MemberlistCoordinator(() -> node, Duration.ZERO, 2, event -> {})) {
+          try (var like = another(node, 1);
+              var strict = another(node, 2)) {
             await().atMost(LONG).until(like::isCoordinator);
             assertThat(strict.isCoordinator()).isFalse();
           }

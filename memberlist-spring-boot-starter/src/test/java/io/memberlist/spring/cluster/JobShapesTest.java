@@ -210,7 +210,7 @@ class JobShapesTest {
   }
 
   static class Batch {
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void send(List<String> items) {
       RAN.add("batch");
     }
@@ -256,7 +256,7 @@ class JobShapesTest {
 
   static class OfAnInterface implements Reports {
     @Override
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public String last() {
       return "";
     }

@@ -328,7 +328,7 @@ class JobTwinsTest {
     }
 
     @Async
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void called() {
       around.fail("called");
     }

@@ -1,6 +1,7 @@
 package io.memberlist.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Config;
@@ -9,7 +10,9 @@ import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
 import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorAutoConfiguration;
+import io.memberlist.spring.autoconfigure.cluster.MemberlistCoordinatorProperties;
 import io.memberlist.spring.event.EventOrigin;
+import io.memberlist.spring.event.MemberlistFailedEvent;
 import io.memberlist.spring.event.MemberlistStoppedEvent;
 import io.memberlist.spring.event.MessageReceivedEvent;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +34,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -55,7 +60,7 @@ class RunOnCoordinatorTest {
 
   /** Where the annotation may stand as well. */
   interface Guarded {
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     void once();
   }
 
@@ -191,7 +196,7 @@ class RunOnCoordinatorTest {
     }
 
     @EventListener(ContextRefreshedEvent.class)
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void atTheStart() {
       starts.incrementAndGet();
     }
@@ -260,8 +265,8 @@ class RunOnCoordinatorTest {
               looks.incrementAndGet();
               return node;
             },
-            Duration.ZERO,
-            1,
+            new MemberlistCoordinatorProperties(),
+            null,
             event -> {})) {
       var origin = new EventOrigin(node, 1, Instant.EPOCH);
 
@@ -290,6 +295,32 @@ class RunOnCoordinatorTest {
                       () ->
                           Thread.getAllStackTraces().keySet().stream()
                               .noneMatch(t -> t.getName().startsWith("memberlist-coordinator")));
+            });
+  }
+
+  static class Throwing {
+    @EventListener
+    @Order(Ordered.HIGHEST_PRECEDENCE)
+    void on(MemberlistFailedEvent event) {
+      throw new IllegalStateException("from the application");
+    }
+  }
+
+  @Test
+  void aListenerThatThrowsDoesNotKeepAFailureFromTheCoordinator() {
+    runner
+        .withPropertyValues("memberlist.coordinator.settle-time=1h")
+        .withBean(Throwing.class)
+        .run(
+            context -> {
+              var waiting = context.getBean(MemberlistCoordinator.class).runNow("job.guarded");
+              var origin = new EventOrigin(context.getBean(Memberlist.class), 1, Instant.EPOCH);
+
+              assertThatIllegalStateException()
+                  .isThrownBy(
+                      () -> context.publishEvent(new MemberlistFailedEvent(origin, new Error())));
+
+              await().atMost(LONG).until(waiting::isCompletedExceptionally);
             });
   }
 

@@ -35,7 +35,7 @@ class UnguardedBeansTest {
   }
 
   public static class GuardedClient {
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void reportTo(Absent metrics) {}
   }
 

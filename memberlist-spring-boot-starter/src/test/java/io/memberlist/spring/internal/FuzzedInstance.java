@@ -229,7 +229,7 @@ final class FuzzedInstance implements AutoCloseable {
       return List.of((long) request.least());
     }
 
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void report() {}
   }
 }

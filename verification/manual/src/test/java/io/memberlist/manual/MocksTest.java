@@ -33,7 +33,7 @@ class MocksTest {
   static class Reports {
     private int sent;
 
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void send() {
       sent++;
     }

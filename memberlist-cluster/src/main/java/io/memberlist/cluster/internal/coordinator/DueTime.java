@@ -100,6 +100,15 @@ final class DueTime {
 
   boolean warnedOfDelay;
 
+  /** When a peer last announced or ended a run of the job while this one waited, if one has. */
+  @Nullable Long otherRunHeardAt;
+
+  /** What this instance has sent to ask for this run in place of the coordinator, if it has. */
+  @Nullable Run request;
+
+  /** Whether this instance may run it in place of the coordinator. */
+  boolean granted;
+
   @Nullable Run announced;
   long announcedAt;
   final Set<String> confirmedBy = new HashSet<>();

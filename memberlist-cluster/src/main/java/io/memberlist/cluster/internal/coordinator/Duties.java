@@ -27,7 +27,7 @@ final class Duties {
 
   synchronized void add(String job, String schedule) {
     var duty = jobs.get(job);
-    if (duty == null && jobs.size() >= RunHistory.MOST_JOBS) {
+    if (duty == null && !hasRoom()) {
       throw new IllegalStateException(
           "%s jobs have been added, so %s cannot be; run it on the coordinator without adding it"
               .formatted(RunHistory.MOST_JOBS, job));
@@ -40,6 +40,10 @@ final class Duties {
       longer.add(duty);
       all = List.copyOf(longer);
     }
+  }
+
+  boolean hasRoom() {
+    return jobs.size() < RunHistory.MOST_JOBS;
   }
 
   /**

@@ -43,8 +43,8 @@ final class JoinWait {
     if (searching && !expired && !outlastedSettleTime && uptime >= settings.settleNanos()) {
       outlastedSettleTime = true;
       Election.LOG.info(
-          "{} holds its scheduled jobs back and does not become the coordinator until it has joined"
-              + " the others that its seeds name, but for at most {} after its start (join-wait)",
+          "{} holds its scheduled jobs back until it has joined the others that its seeds name, but"
+              + " for at most {} after its start (join-wait). Nor does it become the coordinator",
           candidates.localName(),
           settings.joinWait());
     }

@@ -49,12 +49,12 @@ final class RunHistory {
 
   /**
    * Returns whether the given run must not start, because an instance has already said that it is
-   * starting or skipping that run or a later one of the same job. This instance's own notice for
-   * the given run ({@code time.announced}) does not count.
+   * starting or skipping that run or a later one of the same job. This instance's own notice or
+   * request for the given run does not count.
    */
   boolean ranElsewhere(DueTime time) {
     var run = covering(time.job, time.due);
-    return run != null && !run.equals(time.announced);
+    return run != null && !run.equals(time.announced) && !run.equals(time.request);
   }
 
   /**
@@ -84,6 +84,10 @@ final class RunHistory {
   boolean isRunning(String job) {
     var run = runs.get(job);
     return run != null && !run.ended();
+  }
+
+  @Nullable Run latest(String job) {
+    return runs.get(job);
   }
 
   boolean knows(String job) {

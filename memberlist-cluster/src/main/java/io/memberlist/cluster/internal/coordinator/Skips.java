@@ -26,6 +26,8 @@ final class Skips {
 
   private static final String SKIPPED = "Skipped {}, due at {}: {}";
 
+  private static final String SKIPPED_CALL = "Skipped the deferred call {}: {}";
+
   private final AtomicLong count = new AtomicLong();
 
   void dueTime(String job, long due, String why) {
@@ -43,7 +45,12 @@ final class Skips {
 
   void call(Object call, String why) {
     count.incrementAndGet();
-    Election.LOG.warn("Skipped the deferred call {}: {}", call, why);
+    Election.LOG.warn(SKIPPED_CALL, call, why);
+  }
+
+  void callAtStop(String job) {
+    count.incrementAndGet();
+    Election.LOG.info(SKIPPED_CALL, escape(job), "this instance stopped before it could run");
   }
 
   /**

@@ -40,6 +40,7 @@
  *   <li><i>Call</i>: a request to run work that has no due time.
  *   <li><i>Turn</i>: the permission to run work once, which is open until the work ends. The name
  *       {@code inTurn} is unrelated, and means serialized with the channel's handler.
+ *   <li><i>Stand-in</i>: an instance that runs a due time which the coordinator has not announced.
  *   <li><i>Blind period</i>: a time in which this instance may have missed announcements.
  *   <li><i>Stranger</i>: an instance that requests a status while it is not in the local member
  *       list.

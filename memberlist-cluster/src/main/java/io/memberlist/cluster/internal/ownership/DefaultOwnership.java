@@ -40,10 +40,20 @@ public final class DefaultOwnership implements ManagedOwnership {
             }));
   }
 
+  /**
+   * Sets what runs on a thread that asks what this instance owns before it first owns keys.
+   *
+   * @return completes when it does. Its dependent stages must not block.
+   */
+  public CompletionStage<Void> onEarlyCall(Runnable action) {
+    participant.earlyCall = action;
+    return participant.firstShare;
+  }
+
   @Override
   public boolean isMine(String key) {
     long hash = Hash.ofKey(key);
-    participant.logIfAskedEarly();
+    participant.noteIfAskedEarly();
     return participant.share().contains(hash);
   }
 

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -57,8 +58,13 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   private final ShardCounts counts = new ShardCounts();
   private final AtomicLong withdrawals = new AtomicLong();
 
-  /** True until this instance first owns keys, or has logged that it was asked before that. */
   private final AtomicBoolean mayLogEarlyCall = new AtomicBoolean(true);
+
+  /** Completes when this instance first owns keys. */
+  final CompletableFuture<Void> firstShare = new CompletableFuture<>();
+
+  /** Runs on each thread that asks what this instance owns before that. */
+  volatile Runnable earlyCall = () -> {};
 
   private volatile Decision decision = Decision.NONE;
   private volatile boolean closed;
@@ -85,7 +91,7 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
         new ApplicationOwners(
             channel,
             this::shardsOf,
-            this::logIfAskedEarly,
+            this::noteIfAskedEarly,
             () -> channel.execute(this::shardsAdded));
     applications = new Applications(channel, peers, log, application, own, this::refresh);
     announcer = new Announcer(application, peers);
@@ -119,13 +125,16 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
   }
 
   /**
-   * Logs, once, that the application asks what it owns before this instance first owns keys. A call
-   * from the listener does not count, because the listener is called again when the keys arrive.
+   * Reports, and logs once, that the application asks what it owns before this instance first owns
+   * keys. A call from the listener is not logged, because the listener is called again when the
+   * keys arrive.
    */
-  void logIfAskedEarly() {
-    if (mayLogEarlyCall.get()
-        && !notifier.isDeliveringThread()
-        && mayLogEarlyCall.getAndSet(false)) {
+  void noteIfAskedEarly() {
+    if (firstShare.isDone()) {
+      return;
+    }
+    earlyCall.run();
+    if (!notifier.isDeliveringThread() && mayLogEarlyCall.getAndSet(false)) {
       log.askedEarly();
     }
   }
@@ -288,11 +297,11 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     var dissent = peers.dissenting(application, division.roster());
     var share = takeover.update(division, dissent, now, lag);
     counts.owning(share.isEmpty() ? List.of() : own.shardSets());
-    if (!share.isEmpty()) {
-      mayLogEarlyCall.set(false);
-    }
     var previous = decision.share;
     decision = new Decision(share, statusWith(share, willing), readyAfter);
+    if (!share.isEmpty()) {
+      firstShare.complete(null);
+    }
     log.status(decision.status, own.division().names().size(), now);
     if (!share.hasKeysOf(previous) || !names.equals(own.division().names())) {
       notifier.keysMoved();

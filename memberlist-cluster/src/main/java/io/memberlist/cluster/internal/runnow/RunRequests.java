@@ -75,6 +75,7 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
   private final Channel channel;
   private final Election election;
   private final BiFunction<String, Turn, CompletableFuture<Job.Run>> jobs;
+  private final ForwardedCalls forwarded;
   private final Set<Call> calls = ConcurrentHashMap.newKeySet();
   private final Set<CompletableFuture<Boolean>> pauses = ConcurrentHashMap.newKeySet();
 
@@ -87,6 +88,7 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
     this.channel = channel;
     this.election = election;
     this.jobs = jobs;
+    this.forwarded = new ForwardedCalls(channel, election, this::runNow);
   }
 
   /**
@@ -119,6 +121,21 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
       fail(call, Reason.NO_INSTANCE, node.config().name());
     }
     return call.result;
+  }
+
+  /**
+   * Has a job run once more, as soon as an instance has it and it is idle. A call that cannot be
+   * delivered is logged and counted as skipped.
+   *
+   * @param unscheduled runs instead if no instance schedules the job; it must not block
+   */
+  public void forward(String job, Runnable unscheduled) {
+    forwarded.add(job, unscheduled);
+  }
+
+  @Override
+  public void started() {
+    forwarded.started();
   }
 
   /**
@@ -289,6 +306,7 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
    */
   @Override
   public void stopping() {
+    forwarded.stopping();
     var text = "The outcome of the job '%s' is unknown, because this instance's node has stopped";
     for (var call : calls) {
       call.result.completeExceptionally(

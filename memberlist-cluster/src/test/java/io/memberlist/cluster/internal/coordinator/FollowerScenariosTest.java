@@ -213,8 +213,8 @@ class FollowerScenariosTest extends Scene {
   @Test
   void aHolderThatIsLateIsWarnedOfOnceAndNothingIsSkipped() {
     settings = builder -> builder.maxLateness(ofSeconds(1));
-    holder("a");
-    var b = app("b");
+    holder("a", JOB, "other");
+    var b = app("b", JOB, "other");
     b.due(1, 2);
     pass(700);
     assertThat(logged(Level.WARN)).isEmpty();

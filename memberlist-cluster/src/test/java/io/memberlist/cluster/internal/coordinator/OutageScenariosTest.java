@@ -33,7 +33,7 @@ class OutageScenariosTest extends Scene {
               turn.close();
             }
           };
-      app.coordinator.election().periodic(JOB, period, run, () -> {}).ifPresent(run);
+      app.coordinator.election().periodic(JOB, period, run).ifPresent(run);
     }
   }
 

@@ -34,7 +34,7 @@ class PeriodicScenariosTest extends Scene {
                 turn.close();
               });
         };
-    app.coordinator.election().periodic(JOB, period, run, () -> {}).ifPresent(run);
+    app.coordinator.election().periodic(JOB, period, run).ifPresent(run);
   }
 
   private void endsAt(long second) {

@@ -33,18 +33,7 @@ class StartScenariosTest extends Scene {
   }
 
   @Test
-  void workBeforeTheStartThatIsLeftToAnotherInstanceWarnsWithItsName() {
-    coordinator("a");
-    beforeStart = app -> app.runOnce("warm-up", 7);
-    app("b");
-    pass(10_000);
-
-    assertThat(ran).isEmpty();
-    assertThat(logged(Level.WARN)).singleElement().asString().contains("warm-up", "at the start");
-  }
-
-  @Test
-  void itRunsOnceAndDoesNotWarnIfItsRunIsKnown() {
+  void workFromBeforeTheStartRunsOnceAndDoesNotWarn() {
     beforeStart = app -> app.runOnce("warm-up", 7);
     var first = app("a");
     var second = app("b");

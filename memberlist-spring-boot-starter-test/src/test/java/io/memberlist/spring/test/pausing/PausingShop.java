@@ -41,7 +41,7 @@ class PausingShop {
     private final AtomicInteger calls = new AtomicInteger();
     private final AtomicInteger runs = new AtomicInteger();
 
-    @RunOnCoordinator
+    @RunOnCoordinator(calledOnEveryInstance = true)
     public void call() {
       calls.incrementAndGet();
     }

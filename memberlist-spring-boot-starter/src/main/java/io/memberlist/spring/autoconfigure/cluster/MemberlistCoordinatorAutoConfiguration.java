@@ -21,6 +21,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 
 /** Auto-configuration for choosing a coordinator among the instances of the application. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
@@ -83,5 +84,15 @@ public final class MemberlistCoordinatorAutoConfiguration {
   static RunOnCoordinatorPostProcessor memberlistRunOnCoordinatorPostProcessor(
       ObjectProvider<MemberlistCoordinator> coordinator) {
     return new RunOnCoordinatorPostProcessor(coordinator::getObject);
+  }
+
+  /**
+   * Is a bean of its own, without an order, so that it wraps the scheduler that a configurer of the
+   * application has set.
+   */
+  @Bean
+  static SchedulingConfigurer memberlistJobScheduler(
+      ObjectProvider<RunOnCoordinatorPostProcessor> processors) {
+    return tasks -> processors.forEach(processor -> processor.configureTasks(tasks));
   }
 }

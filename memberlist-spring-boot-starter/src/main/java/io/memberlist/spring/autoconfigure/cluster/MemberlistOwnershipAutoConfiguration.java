@@ -3,6 +3,7 @@ package io.memberlist.spring.autoconfigure.cluster;
 import io.memberlist.Memberlist;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.jobs.FirstRuns;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
 import io.memberlist.spring.internal.ownership.OwnershipListeners;
 import io.memberlist.spring.ui.ShardTable;
@@ -19,13 +20,16 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 
 /**
  * Auto-configuration for dividing keys among the instances of the application. Its beans are lazy,
  * so an instance owns keys only if the application uses {@link Ownership} or listens for its event.
  */
 @Lazy
-@AutoConfiguration(after = MemberlistAutoConfiguration.class)
+@AutoConfiguration(
+    after = MemberlistAutoConfiguration.class,
+    before = MemberlistCoordinatorAutoConfiguration.class)
 @ConditionalOnBean(MemberlistAutoConfiguration.class)
 @ConditionalOnSingleCandidate(Memberlist.class)
 @RegisterReflectionForBinding(MemberlistOwnershipProperties.class)
@@ -41,6 +45,21 @@ public final class MemberlistOwnershipAutoConfiguration {
   static SmartInitializingSingleton memberlistOwnershipListeners(
       ConfigurableApplicationContext context) {
     return () -> OwnershipListeners.createOwnershipIfAny(context);
+  }
+
+  /**
+   * Wraps the scheduler of an application that uses ownership. Configurers without an order run in
+   * the order of their definitions, so the coordinator's wrapper lies around this one.
+   */
+  @Bean
+  static SchedulingConfigurer memberlistFirstRuns(ConfigurableListableBeanFactory beans) {
+    return tasks -> {
+      var scheduler = tasks.getScheduler();
+      if (scheduler != null && beans.containsSingleton(NodeOwnership.BEAN_NAME)) {
+        NodeOwnership.ifTakingPart(beans)
+            .ifPresent(node -> tasks.setTaskScheduler(new FirstRuns(scheduler, node::onEarlyCall)));
+      }
+    };
   }
 
   @Bean(NodeOwnership.BEAN_NAME)

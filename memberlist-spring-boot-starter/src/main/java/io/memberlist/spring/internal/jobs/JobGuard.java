@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -30,32 +31,23 @@ public final class JobGuard implements MethodInterceptor {
 
   static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.coordinator");
 
-  /** A guarded method and its cluster-wide job name. */
+  /**
+   * A guarded method and its cluster-wide job name.
+   *
+   * @param forwarded whether its direct calls go to the job's holder
+   */
   private record Guarded(
-      String name,
-      Method method,
-      boolean scheduled,
-      @Nullable Occasion declared,
-      AtomicBoolean warned) {
+      String name, Method method, boolean scheduled, boolean forwarded, AtomicBoolean warned) {
 
-    /**
-     * Returns which warning to log if a call not made by the scheduler is skipped, or null for
-     * none.
-     */
-    @Nullable Occasion occasion(@Nullable Occasion ofThread, boolean switchedOff) {
-      if (declared != null) {
-        return declared;
-      }
-      if (scheduled && JobShapes.eventTypes(method).isEmpty()) {
-        var byHand = switchedOff ? Occasion.SWITCHED_OFF : Occasion.BY_HAND;
-        return ofThread == Occasion.START ? ofThread : byHand;
-      }
-      return ofThread;
-    }
-
-    void warnOnce(@Nullable Occasion occasion) {
-      if (occasion != null && !warned.getAndSet(true)) {
-        occasion.warn(method.getDeclaringClass().getSimpleName() + "." + method.getName(), name);
+    void warnOnce(String why) {
+      if (!warned.getAndSet(true)) {
+        log.warn(
+            "Calls of {}.{} run only on the coordinator and are skipped elsewhere, because {}. If"
+                + " every instance makes each call, set"
+                + " @RunOnCoordinator(calledOnEveryInstance = true)",
+            method.getDeclaringClass().getSimpleName(),
+            method.getName(),
+            why);
       }
     }
   }
@@ -65,11 +57,7 @@ public final class JobGuard implements MethodInterceptor {
    *
    * @param again a clone of the invocation, to repeat it from the same point in the advice chain
    */
-  private record Caller(
-      Thread thread,
-      @Nullable JobCall why,
-      @Nullable Occasion occasion,
-      ProxyMethodInvocation again) {}
+  private record Caller(Thread thread, @Nullable JobCall why, ProxyMethodInvocation again) {}
 
   /**
    * Identifies a deferred call. {@code toString} omits the arguments because it is logged. The hash
@@ -102,13 +90,20 @@ public final class JobGuard implements MethodInterceptor {
   private final String beanName;
   private final Class<?> type;
   private final Supplier<Optional<JobRunner>> runner;
-  private final Occasions occasions;
+  private final BooleanSupplier schedulerBegun;
   private final Map<Method, Guarded> methods = new ConcurrentHashMap<>();
 
-  /** Creates the guard of a bean of the given class. */
+  /**
+   * Creates the guard of a bean of the given class.
+   *
+   * @param schedulerBegun whether Spring has begun to schedule tasks
+   */
   public JobGuard(
-      String beanName, Class<?> type, Supplier<Optional<JobRunner>> runner, Occasions occasions) {
-    this.occasions = occasions;
+      String beanName,
+      Class<?> type,
+      Supplier<Optional<JobRunner>> runner,
+      BooleanSupplier schedulerBegun) {
+    this.schedulerBegun = schedulerBegun;
     this.beanName = beanName;
     this.type = type;
     this.runner = runner;
@@ -190,7 +185,6 @@ public final class JobGuard implements MethodInterceptor {
     return new Caller(
         Thread.currentThread(),
         JobCall.take(call.getMethod()),
-        occasions.current(),
         (ProxyMethodInvocation) call.invocableClone());
   }
 
@@ -208,7 +202,7 @@ public final class JobGuard implements MethodInterceptor {
     var run =
         why instanceof Granted granted
             ? Optional.of(granted.run)
-            : runner.get().flatMap(jobs -> ask(jobs, invocation, why, caller.occasion, late));
+            : runner.get().flatMap(jobs -> ask(jobs, invocation, why, late));
     run.ifPresent(
         each ->
             each.detached =
@@ -220,7 +214,6 @@ public final class JobGuard implements MethodInterceptor {
       JobRunner jobs,
       ProxyMethodInvocation invocation,
       @Nullable JobCall why,
-      @Nullable Occasion ofThread,
       Consumer<JobRun> late) {
     var method = invocation.getMethod();
     var guarded = guarded(method);
@@ -231,18 +224,23 @@ public final class JobGuard implements MethodInterceptor {
       // run then repeats only this call, not the whole task.
       boolean ownTask = ScheduledJobs.isTaskOf(due.task, guarded.method, invocation.getProxy());
       return jobs.askScheduled(
-          guarded.name,
-          due,
-          ownTask ? run -> new Granted(method, run).run(due.task) : late,
-          // Warn if the call of a one-time job (one with only initialDelay) is dropped.
-          () -> guarded.warnOnce(Occasion.START));
+          guarded.name, due, ownTask ? run -> new Granted(method, run).run(due.task) : late);
     }
     var arguments = Arrays.asList(invocation.getArguments());
     int continuation = KotlinDetector.isSuspendingFunction(method) ? 1 : 0;
     var call =
         new Call(this, method, guarded.name, arguments.subList(0, arguments.size() - continuation));
-    var occasion = guarded.occasion(ofThread, jobs.manualRuns().isSwitchedOff(guarded.name));
-    return jobs.askCalled(guarded.name, call, late, () -> guarded.warnOnce(occasion));
+    if (!guarded.forwarded || jobs.callsStandForTicks()) {
+      return jobs.askCalled(guarded.name, call, late);
+    }
+    var times = jobs.times(guarded.name);
+    if (times != null && schedulerBegun.getAsBoolean() && !times.schedule.isScheduled()) {
+      // This may be a tick, and forwarding those would run the job once for each instance.
+      guarded.warnOnce("its scheduler's calls cannot be told from others");
+      return jobs.askCalled(guarded.name, call, late);
+    }
+    return jobs.askForwarded(
+        guarded.name, call, late, () -> guarded.warnOnce("no instance schedules this job"));
   }
 
   private Guarded guarded(Method invoked) {
@@ -254,7 +252,7 @@ public final class JobGuard implements MethodInterceptor {
               ScheduledJobs.name(beanName, method),
               method,
               JobShapes.isScheduled(method),
-              Occasions.declaredBy(method),
+              !DirectCalls.reachCoordinator(method),
               new AtomicBoolean());
         });
   }

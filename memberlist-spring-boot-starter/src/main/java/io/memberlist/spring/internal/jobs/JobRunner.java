@@ -9,6 +9,7 @@ import io.memberlist.cluster.internal.coordinator.JobView;
 import io.memberlist.cluster.internal.coordinator.Period;
 import io.memberlist.cluster.internal.handoff.HandOff;
 import io.memberlist.cluster.internal.handoff.NoThreadException;
+import io.memberlist.spring.internal.config.TestMode;
 import io.memberlist.spring.internal.jobs.JobCall.Due;
 import io.memberlist.spring.internal.jobs.JobCall.Granted;
 import io.memberlist.spring.internal.jobs.JobRun.Cause;
@@ -29,7 +30,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.task.TaskDecorator;
@@ -57,6 +57,7 @@ public final class JobRunner {
   private final @Nullable ConfigurableApplicationContext context;
   private final TaskDecorator decorator;
   private final Executor newThread;
+  private final boolean callsStandForTicks;
   private final ManualRuns manualRuns;
   private final Map<String, JobTimes> times = new ConcurrentHashMap<>();
 
@@ -88,6 +89,7 @@ public final class JobRunner {
     this.alone = alone;
     this.context = context;
     decorator = new SchedulerDecorator(context == null ? null : context.getBeanFactory());
+    callsStandForTicks = context != null && TestMode.isInMemory(context.getEnvironment());
     var threads = ApplicationThreads.of(context);
     newThread = ApplicationThreads.perJob(threads, "late-");
     manualRuns = new ManualRuns(node, this, ApplicationThreads.perJob(threads, "run-now-"));
@@ -107,6 +109,14 @@ public final class JobRunner {
 
   boolean isAlone() {
     return alone.getAsBoolean();
+  }
+
+  /**
+   * Returns whether the application runs in virtual time, in which a test calls a job on each
+   * instance in place of the scheduler.
+   */
+  boolean callsStandForTicks() {
+    return callsStandForTicks;
   }
 
   /** Registers the meters. It looks up beans, so the caller must hold no lock. */
@@ -160,11 +170,8 @@ public final class JobRunner {
   /**
    * Returns a run if a call by the scheduler may proceed now. Otherwise {@code late} may receive
    * one later.
-   *
-   * @param skipped runs if the call is dropped because another instance runs the job; not used for
-   *     cron jobs
    */
-  Optional<JobRun> askScheduled(String job, Due due, Consumer<JobRun> late, Runnable skipped) {
+  Optional<JobRun> askScheduled(String job, Due due, Consumer<JobRun> late) {
     var now = Instant.now();
     var instant = due.instant;
     var own = times.get(job);
@@ -175,8 +182,7 @@ public final class JobRunner {
       var unused = due.returned.thenAccept(own::returned);
     }
     // A late run goes to the bean that has the job by then. That also serves a call that comes
-    // while
-    // the bean is being replaced, when the job is unregistered but Spring still schedules it.
+    // while the bean is being replaced, when the job is unregistered but Spring still schedules it.
     Consumer<JobRun> call =
         run -> {
           if (times.get(job) == own) {
@@ -191,7 +197,7 @@ public final class JobRunner {
       manualRuns.awaitEnd(job);
       turn = Optional.of(() -> {});
     } else if (instant == null) {
-      turn = election.periodic(job, due.period, later, skipped);
+      turn = election.periodic(job, due.period, later);
     } else {
       var answer = coordinator.due(job, instant, later);
       due.leftOut.forEach(each -> election.leftOut(job, each));
@@ -250,16 +256,48 @@ public final class JobRunner {
   }
 
   /**
-   * Like {@link #askScheduled}, for calls not made by the scheduler. Equal calls that are deferred
+   * Like {@link #askScheduled}, for a call that every instance makes. Equal calls that are deferred
    * together are merged into one.
    */
-  Optional<JobRun> askCalled(String job, Object call, Consumer<JobRun> late, Runnable skipped) {
-    Function<Turn, JobRun> run = turn -> new JobRun(this, job, job, Cause.CALL, turn);
-    return isAlone()
-        ? Optional.of(run.apply(() -> {}))
-        : election
-            .call(call, onScheduler(null, turn -> late.accept(run.apply(turn))), skipped)
-            .map(run);
+  Optional<JobRun> askCalled(String job, Object call, Consumer<JobRun> late) {
+    var turn = isAlone() ? Optional.<Turn>of(() -> {}) : election.call(call, lateCall(job, late));
+    return turn.map(granted -> calledRun(job, granted));
+  }
+
+  /**
+   * Returns a run for a direct call of a job if this instance has the job, and otherwise sends the
+   * call to the instance that has it.
+   *
+   * @param unscheduled runs if no instance schedules the job. The call is then left to the
+   *     coordinator, as by {@link #askCalled}.
+   */
+  Optional<JobRun> askForwarded(
+      String job, Object call, Consumer<JobRun> late, Runnable unscheduled) {
+    if (isAlone()) {
+      return askCalled(job, call, late);
+    }
+    if (!times.containsKey(job) && election.isUnscheduled(job)) {
+      unscheduled.run();
+      return askCalled(job, call, late);
+    }
+    var turn = election.callIfHolder(job);
+    if (turn.isEmpty()) {
+      manualRuns.forward(
+          job,
+          () -> {
+            unscheduled.run();
+            election.callLater(call, lateCall(job, late));
+          });
+    }
+    return turn.map(granted -> calledRun(job, granted));
+  }
+
+  private Consumer<Turn> lateCall(String job, Consumer<JobRun> late) {
+    return onScheduler(null, turn -> late.accept(calledRun(job, turn)));
+  }
+
+  private JobRun calledRun(String job, Turn turn) {
+    return new JobRun(this, job, job, Cause.CALL, turn);
   }
 
   /**

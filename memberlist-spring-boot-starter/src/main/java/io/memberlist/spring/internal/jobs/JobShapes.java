@@ -90,10 +90,11 @@ public final class JobShapes {
     return List.of((wrapped ? type.getGeneric() : type).toClass());
   }
 
-  /** Returns the guarded methods that listen to a type of event. */
+  /** Returns the listeners of a type of event that are declared to be called on every instance. */
   public List<Method> guardedListeners(Predicate<Class<?>> event) {
     return methods.stream()
-        .filter(method -> isGuarded(method) && eventTypes(method).stream().anyMatch(event))
+        .filter(DirectCalls::isCalledOnEveryInstance)
+        .filter(method -> eventTypes(method).stream().anyMatch(event))
         .toList();
   }
 
@@ -144,6 +145,13 @@ public final class JobShapes {
   /** Returns the names of the guarded methods. */
   public List<String> guardedNames() {
     return methods.stream().filter(JobShapes::isGuarded).map(Method::getName).toList();
+  }
+
+  List<Method> guardedMethods() {
+    return methods.stream()
+        .map(method -> AopUtils.getMostSpecificMethod(method, type))
+        .filter(JobShapes::isGuarded)
+        .toList();
   }
 
   boolean hasScheduledMethod() {

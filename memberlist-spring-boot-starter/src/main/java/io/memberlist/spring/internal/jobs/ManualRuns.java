@@ -61,10 +61,15 @@ public final class ManualRuns implements SmartLifecycle {
   /**
    * Returns whether a job's schedule is disabled here and no other instance has registered the job.
    */
-  boolean isSwitchedOff(String job) {
+  private boolean isSwitchedOff(String job) {
     return switchedOff.contains(job)
         && runner.election().job(job).addedBy() == AddedBy.NOBODY
         && !runner.election().belongsToPeer(job);
+  }
+
+  /** Sends a direct call of a job to the instance that is assigned it. */
+  void forward(String job, Runnable unscheduled) {
+    requests.forward(job, unscheduled);
   }
 
   /**

@@ -13,6 +13,11 @@ final class RoutedTasks {
   private final Runnable original;
   private final @Nullable ScheduledMethodRunnable call;
 
+  RoutedTasks(Runnable original) {
+    this.original = original;
+    call = byName(original);
+  }
+
   RoutedTasks(Runnable original, ScheduledJobs jobs) {
     this.original = original;
     call = jobs.callOf(original).orElseGet(() -> byName(original));
@@ -20,7 +25,7 @@ final class RoutedTasks {
 
   /**
    * Finds a task's method from its {@code toString}, or returns null. This serves tasks that are
-   * not jobs, but are wrapped because their method has the same name as a guarded one.
+   * not jobs.
    */
   private static @Nullable ScheduledMethodRunnable byName(Runnable task) {
     var text = task.toString();

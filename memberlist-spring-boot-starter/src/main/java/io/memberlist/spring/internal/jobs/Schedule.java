@@ -62,6 +62,8 @@ final class Schedule {
     }
   }
 
+  private static final String ONE_TIME = "initialDelay ";
+
   private final List<String> texts = new ArrayList<>();
   private final List<Part> declared = new ArrayList<>();
 
@@ -130,7 +132,7 @@ final class Schedule {
     } else if (rate != null) {
       addRate(rate);
     } else if (initial != null) {
-      add("initialDelay " + initial, Part.periodic(Period.NONE, null));
+      add(ONE_TIME + initial, Part.periodic(Period.NONE, null));
     }
     initialDelay = initial == null ? initialDelay : initial;
   }
@@ -172,6 +174,11 @@ final class Schedule {
     return !declared.isEmpty();
   }
 
+  /** Returns whether the method is scheduled, but only to run once after an initial delay. */
+  boolean isOneTime() {
+    return isActive() && texts.stream().allMatch(text -> text.startsWith(ONE_TIME));
+  }
+
   boolean hasOnePart() {
     return declared.size() == 1;
   }
@@ -192,6 +199,7 @@ final class Schedule {
     return true;
   }
 
+  /** Returns whether a task has been recognised for each annotation. */
   boolean isScheduled() {
     return scheduled.size() >= declared.size();
   }

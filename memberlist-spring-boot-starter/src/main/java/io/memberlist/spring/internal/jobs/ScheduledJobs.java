@@ -5,6 +5,7 @@ import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,9 @@ public final class ScheduledJobs {
   private final Map<String, Job> jobs = new ConcurrentHashMap<>();
   private final Set<String> switchedOff = ConcurrentHashMap.newKeySet();
 
+  /** For each guarded method's name, whether it becomes a job if the coordinator lacks it. */
+  private final Map<String, Boolean> methods = new HashMap<>();
+
   /** The jobs that Spring has not scheduled yet, in the order in which it will. */
   private final List<Job> unscheduled = new ArrayList<>();
 
@@ -58,6 +62,25 @@ public final class ScheduledJobs {
     return annotation == null || annotation.name().isBlank()
         ? beanName + "." + method.getName()
         : annotation.name();
+  }
+
+  /**
+   * Registers the guarded methods of a bean, so that the others learn that this instance has them.
+   *
+   * @throws IllegalStateException if the calls of one of them could be lost
+   */
+  public synchronized void addMethods(
+      String beanName, JobShapes shapes, UnaryOperator<String> resolver) {
+    var added = new HashMap<String, Boolean>();
+    for (var method : shapes.guardedMethods()) {
+      DirectCalls.check(method, resolver);
+      boolean mayBecomeJob = !JobShapes.isScheduled(method) && !DirectCalls.followRole(method);
+      added.merge(name(beanName, method), mayBecomeJob, Boolean::logicalAnd);
+    }
+    methods.putAll(added);
+    if (runner != null) {
+      added.forEach(runner.election()::addMethod);
+    }
   }
 
   /**
@@ -133,6 +156,7 @@ public final class ScheduledJobs {
       this.runner = runner;
       runner.manualRuns().switchedOff(switchedOff);
       jobs.values().stream().filter(job -> !contains(cancelled, job)).forEach(this::announce);
+      methods.forEach(runner.election()::addMethod);
     }
   }
 

@@ -6,6 +6,7 @@ import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.cluster.Owners;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.cluster.OwnershipChange;
+import io.memberlist.cluster.internal.ownership.DefaultOwnership;
 import io.memberlist.spring.autoconfigure.MemberlistDiscoveryProperties;
 import io.memberlist.spring.cluster.OwnershipChangedEvent;
 import io.memberlist.spring.discovery.ServiceTags;
@@ -16,6 +17,7 @@ import io.memberlist.spring.internal.SoleInstance;
 import io.memberlist.spring.internal.config.MockedNodes;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -109,6 +111,11 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
   private Ownership whileAlone(SoleInstance instance, Readiness following) {
     return new SoleOwnership(
         ownership, node, () -> following.isWilling() && instance.isAlone(node));
+  }
+
+  /** See {@link DefaultOwnership#onEarlyCall}. */
+  public CompletionStage<Void> onEarlyCall(Runnable action) {
+    return ((DefaultOwnership) ownership).onEarlyCall(action);
   }
 
   /** Returns the key owners of any application, without making this instance own keys. */

@@ -9,6 +9,7 @@ import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.Seeds;
 import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import io.memberlist.spring.event.MemberlistFailedEvent;
+import io.memberlist.spring.internal.OwnListener;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ApplicationArguments;
@@ -26,7 +27,7 @@ import org.springframework.context.event.SmartApplicationListener;
  * is not shutting down. The join status and the service announcement have no listeners, so they are
  * polled on the node's clock.
  */
-final class Readiness implements SmartApplicationListener, NodeWatcher {
+final class Readiness implements SmartApplicationListener, OwnListener, NodeWatcher {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 

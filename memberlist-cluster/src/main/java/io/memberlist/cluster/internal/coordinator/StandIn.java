@@ -1,0 +1,138 @@
+package io.memberlist.cluster.internal.coordinator;
+
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Answer;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Run;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets this instance run a due time in place of the coordinator, which has not announced it and may
+ * never call {@code runOnce} for that job.
+ *
+ * <p>The request is an announcement that goes to one instance only, the arbiter. Like any instance,
+ * that one confirms the first announcement of a due time and records it. So it grants one run, and
+ * does not run the due time itself if it calls late.
+ */
+final class StandIn {
+
+  /** The shortest wait for the coordinator, and the pause before a request is repeated. */
+  private static final long LEAST_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** How much longer to wait for each instance ahead, so that the first caller in line wins. */
+  private static final long STEP_NANOS = Duration.ofMillis(500).toNanos();
+
+  private final Shared shared;
+  private final Candidates candidates;
+  private final Line line;
+  private long coordinatorSince;
+
+  StandIn(Shared shared, Line line) {
+    this.shared = shared;
+    this.candidates = shared.candidates();
+    this.line = line;
+  }
+
+  /** Gives a new coordinator the whole wait, because it may have a backlog to begin with. */
+  void coordinatorChanged() {
+    coordinatorSince = shared.channel().nanoTime();
+  }
+
+  /** Asks for the first due time of a job that this instance can run, once it has waited enough. */
+  void ask(Deque<DueTime> queue, Peer coordinator) {
+    var job = queue.getFirst().job;
+    boolean coordinatorCalls = announcerOfLatest(job) == coordinator;
+    // A scheduler leaves out what falls due during its own run, so nobody has to run those.
+    var time =
+        queue.stream()
+            .filter(each -> each.later != null && !each.cutOff)
+            .filter(each -> !(coordinatorCalls && each.overlapped))
+            .filter(each -> !shared.blindPeriods().covers(each))
+            .findFirst()
+            .orElse(null);
+    long now = shared.channel().nanoTime();
+    if (time == null
+        || time.granted
+        || !hasWaited(time, coordinator, coordinatorCalls)
+        || (time.request != null && now - time.askedAt < LEAST_WAIT_NANOS)
+        || openElsewhere(job) != null
+        || !line.covers(job)
+        || shared.clocks().differs(coordinator)
+        || candidates.awaitsFirstWord()) {
+      return;
+    }
+    var arbiter = arbiter(coordinator);
+    if (arbiter == null) {
+      grant(queue, time);
+      return;
+    }
+    time.request = new Run(job, time.due, candidates.startId(), false);
+    time.askedAt = now;
+    candidates.tell(List.of(arbiter.name()), time.request);
+  }
+
+  /** A coordinator that made the job's latest run is probably just busy, and gets much longer. */
+  private boolean hasWaited(DueTime time, Peer coordinator, boolean coordinatorCalls) {
+    var settings = shared.settings();
+    long now = shared.channel().nanoTime();
+    long ahead =
+        candidates.all().stream()
+            .filter(peer -> peer != coordinator && takesPart(peer) && line.isAhead(peer))
+            .count();
+    long wait = coordinatorCalls ? settings.latenessNanos() : settings.settleNanos();
+    long free =
+        Math.min(now - time.since, now - coordinatorSince) - Math.max(wait, LEAST_WAIT_NANOS);
+    var heardAt = time.otherRunHeardAt;
+    return Math.min(free, heardAt == null ? free : now - heardAt) >= ahead * STEP_NANOS;
+  }
+
+  /**
+   * Returns the coordinator, or, if that one is idle, the first in line that takes part. Returns
+   * null if that is this instance.
+   */
+  private @Nullable Peer arbiter(Peer coordinator) {
+    return coordinator.takesPart()
+        ? coordinator
+        : line.first(peer -> takesPart(peer) && line.isAhead(peer));
+  }
+
+  private boolean takesPart(Peer peer) {
+    return peer.takesPart() && line.includes(peer);
+  }
+
+  /** Handles an answer to a request. Only that of the present arbiter counts. */
+  void answered(String sender, Answer answer, Deque<DueTime> queue, Peer coordinator) {
+    var arbiter = arbiter(coordinator);
+    var time =
+        queue.stream()
+            .filter(each -> !each.granted && answer.run().equals(each.request))
+            .findFirst()
+            .orElse(null);
+    if (time == null || arbiter == null || !arbiter.name().equals(sender)) {
+      return;
+    }
+    if (answer.confirmed()) {
+      grant(queue, time);
+    } else {
+      queue.remove(time);
+    }
+  }
+
+  private static void grant(Deque<DueTime> queue, DueTime time) {
+    time.granted = true;
+    queue.removeIf(each -> each.due < time.due);
+  }
+
+  /** Returns the other instance on which a due time of the job is running, or null. */
+  @Nullable Peer openElsewhere(String job) {
+    return shared.history().isRunning(job) ? announcerOfLatest(job) : null;
+  }
+
+  private @Nullable Peer announcerOfLatest(String job) {
+    var run = shared.history().latest(job);
+    return run == null
+        ? null
+        : line.first(peer -> peer.status != null && peer.status.startId() == run.startId());
+  }
+}
