@@ -8,6 +8,7 @@ import io.memberlist.spring.internal.spi.UnreadableJsonException;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -17,6 +18,7 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
   private final SingletonSupplier<JsonMapping> standard;
   private final SingletonSupplier<JsonMapping> own;
   private final SingletonSupplier<JsonMapping> exact;
+  private final SingletonSupplier<List<JsonMapping>> renamed;
 
   /**
    * Creates a codec that creates each mapper when it first needs it.
@@ -28,6 +30,7 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
     this.standard = SingletonSupplier.of(standard);
     own = SingletonSupplier.of(() -> standard().ofApplication(beans));
     exact = SingletonSupplier.of(() -> own().equals(standard()) ? own() : own().exact(standard()));
+    renamed = SingletonSupplier.of(() -> own().renamed());
   }
 
   JsonMapping standard() {
@@ -89,16 +92,25 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
     return readOwn(payload.body(), type);
   }
 
-  /** Reads with the application's or the standard mapper, whichever knows all the fields. */
+  /**
+   * Reads the JSON of some application's mapper. A mapper with other names would leave the fields
+   * empty, so this looks for one that knows them all.
+   */
   private Object readOwn(byte[] body, Type type) {
-    for (var each : List.of(own(), standard())) {
+    var value = readAllFields(List.of(own(), standard()), body, type);
+    value = value != null ? value : readAllFields(renamed.obtain(), body, type);
+    return value != null ? value : read(own(), body, type, false);
+  }
+
+  private static @Nullable Object readAllFields(List<JsonMapping> mappers, byte[] body, Type type) {
+    for (var each : mappers) {
       try {
         return read(each, body, type, true);
       } catch (RuntimeException e) {
         // Try the next mapper.
       }
     }
-    return read(own(), body, type, false);
+    return null;
   }
 
   static Object read(JsonMapping mapper, byte[] body, Type type, boolean allFields) {

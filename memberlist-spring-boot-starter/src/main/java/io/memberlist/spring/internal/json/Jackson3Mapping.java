@@ -11,9 +11,11 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import tools.jackson.core.JacksonException;
@@ -21,6 +23,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.cfg.DateTimeFeature;
@@ -113,6 +116,17 @@ public final class Jackson3Mapping implements JsonMapping {
       builder.configure(feature, model.isEnabled(feature));
     }
     return new Jackson3Mapping(builder);
+  }
+
+  @Override
+  public List<JsonMapping> renamed() {
+    return Stream.of(
+            PropertyNamingStrategies.SNAKE_CASE,
+            PropertyNamingStrategies.KEBAB_CASE,
+            PropertyNamingStrategies.UPPER_CAMEL_CASE)
+        .<JsonMapping>map(
+            names -> new Jackson3Mapping(rebuild(mapper).propertyNamingStrategy(names)))
+        .toList();
   }
 
   @Override

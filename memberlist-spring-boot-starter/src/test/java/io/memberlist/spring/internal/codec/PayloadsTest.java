@@ -90,6 +90,16 @@ class PayloadsTest {
     assertThat(USUAL.read(payload, Account.class)).isEqualTo(new Account("ada", null));
   }
 
+  @Test
+  void theOwnJsonOfAnApplicationWithOtherNamesIsRead() {
+    for (var name : List.of("fullName", "full_name", "full-name", "FullName")) {
+      var own = new Payload("json", "{\"%s\":\"ada\"}".formatted(name).getBytes(UTF_8), false);
+
+      assertThat(USUAL.read(own, Account.class).fullName()).isEqualTo("ada");
+      assertThat(SNAKE.read(own, Account.class).fullName()).isEqualTo("ada");
+    }
+  }
+
   record Rate(BigDecimal value) {}
 
   @Test

@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.spi;
 import java.io.OutputStream;
 import java.lang.reflect.Member;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -30,6 +31,9 @@ public interface JsonMapping {
    * else. It leaves all {@link FormattedValues} to the standard mapping.
    */
   JsonMapping exact(JsonMapping standard);
+
+  /** Returns copies of this mapping with the usual naming strategies. */
+  List<JsonMapping> renamed();
 
   /**
    * Writes the value as JSON.
