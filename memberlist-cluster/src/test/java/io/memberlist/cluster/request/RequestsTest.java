@@ -383,6 +383,26 @@ class RequestsTest {
   }
 
   @Test
+  void aFailureToReadDoesNotQuoteTheData() {
+    start(2);
+    var number =
+        new Codec<Integer>(
+            n -> new byte[0], bytes -> Integer.valueOf(Codec.TEXT.reader().apply(bytes)));
+    requests.get("node-2").handle(new RequestType<>("other", number, number), (asker, n) -> n);
+
+    var answer = first.ask("node-2", new RequestType<>("echo", Codec.TEXT, number), "swordfish");
+    var request = first.ask("node-2", OTHER, "swordfish");
+
+    assertThat(List.of(within(ofSeconds(1), answer), within(ofSeconds(1), request)))
+        .allSatisfy(
+            each ->
+                assertThat(each)
+                    .asString()
+                    .contains("NumberFormatException")
+                    .doesNotContain("swordfish"));
+  }
+
+  @Test
   void aShutdownEndsTheOpenRequestsAndARestartAllowsNewOnes() {
     start(2);
     var node = cluster.node("node-1").memberlist();

@@ -2,16 +2,17 @@ package io.memberlist.spring.internal.codec;
 
 import io.memberlist.cluster.internal.codec.TooLargeException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Collects bytes up to a limit, and only counts the rest, so that refusing costs no memory. */
 final class BoundedBytes extends OutputStream {
 
-  private static final byte[] NONE = {};
-
   private final int limit;
-  private byte[] bytes = NONE;
+  private final List<byte[]> chunks = new ArrayList<>(1);
   private long count;
 
   private BoundedBytes(int limit) {
@@ -29,7 +30,12 @@ final class BoundedBytes extends OutputStream {
     if (out.count > limit) {
       throw new TooLargeException(out.count);
     }
-    return out.count == out.bytes.length ? out.bytes : Arrays.copyOf(out.bytes, (int) out.count);
+    if (out.chunks.size() == 1) {
+      return out.chunks.get(0);
+    }
+    var all = ByteBuffer.allocate((int) out.count);
+    out.chunks.forEach(all::put);
+    return all.array();
   }
 
   @Override
@@ -39,13 +45,9 @@ final class BoundedBytes extends OutputStream {
 
   @Override
   public void write(byte[] more, int offset, int length) {
-    long end = count + length;
-    if (end <= limit) {
-      if (end > bytes.length) {
-        bytes = Arrays.copyOf(bytes, (int) Math.min(limit, Math.max(end, 2L * bytes.length)));
-      }
-      System.arraycopy(more, offset, bytes, (int) count, length);
+    count += length;
+    if (count <= limit) {
+      chunks.add(Arrays.copyOfRange(more, offset, offset + length));
     }
-    count = end;
   }
 }

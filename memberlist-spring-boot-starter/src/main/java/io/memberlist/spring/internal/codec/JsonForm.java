@@ -63,7 +63,7 @@ final class JsonForm {
     var standard = json.standard();
     var body = showing().equals(standard) ? shown : attempt(() -> write(standard, value, limit));
     Written written;
-    if (body == null || !differOnlyInNames(body, shown)) {
+    if (body == null || !(Arrays.equals(body, shown) || differOnlyInNames(body, shown))) {
       written = attempt(() -> withoutHidden(shown, limit));
       return written != null ? written : new Written(own(value, maxBytes), true, null);
     }

@@ -72,7 +72,11 @@ final class ExactModule extends SimpleModule {
 
     @Override
     public void serialize(Object value, JsonGenerator json, SerializationContext context) {
-      standard.writeValue(json, value);
+      if (value instanceof Integer || value instanceof Long) {
+        json.writeNumber(((Number) value).longValue()); // the same, without a context for each
+      } else {
+        standard.writeValue(json, value);
+      }
     }
   }
 

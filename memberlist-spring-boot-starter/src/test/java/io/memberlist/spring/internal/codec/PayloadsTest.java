@@ -151,6 +151,23 @@ class PayloadsTest {
     }
   }
 
+  @SuppressWarnings("serial")
+  public static class Placed extends Classic {
+    public String orderId;
+
+    @JsonCreator
+    public Placed(@JsonProperty("source") Object source) {
+      super(source);
+    }
+  }
+
+  @Test
+  void theTimestampOfAnEventDoesNotKeepItsNamesFromBeingFound() {
+    var own = "{\"source\":\"a\",\"order_id\":\"7\",\"timestamp\":1}".getBytes(UTF_8);
+
+    assertThat(USUAL.read(new Payload("json", own, false), Placed.class).orderId).isEqualTo("7");
+  }
+
   record Counted(String longText) {
     static final AtomicInteger READS = new AtomicInteger();
 

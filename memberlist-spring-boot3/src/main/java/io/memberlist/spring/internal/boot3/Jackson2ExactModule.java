@@ -70,7 +70,11 @@ final class Jackson2ExactModule extends SimpleModule {
     @Override
     public void serialize(Object value, JsonGenerator json, SerializerProvider context)
         throws IOException {
-      standard.writeValue(json, value);
+      if (value instanceof Integer || value instanceof Long) {
+        json.writeNumber(((Number) value).longValue()); // the same, without a context for each
+      } else {
+        standard.writeValue(json, value);
+      }
     }
   }
 
