@@ -24,7 +24,6 @@ class LinkageTest {
   /** The beginnings of findings in code that conditions keep from running on Spring Boot 3.5. */
   private static final List<String> ONLY_ON_BOOT_4 =
       List.of(
-          "autoconfigure.StartClasses ",
           "autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration$Caches$Meters ",
           "autoconfigure.health.",
           "internal.health.HealthGroups$Boot4 ",
