@@ -73,7 +73,6 @@ class BeanNamesTest {
       }
       assertThat(application.get("/actuator/memberlist/members").text()).contains("\"seed\"");
       assertThat(beansOfStarter(application))
-          .map(name -> name.replace("OfStarter", ""))
           .as("no bean of the starter has backed off")
           .containsExactlyInAnyOrderElementsOf(beansOfStarter(seed));
     }

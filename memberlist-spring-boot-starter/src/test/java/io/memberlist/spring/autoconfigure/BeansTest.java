@@ -44,7 +44,7 @@ class BeansTest {
             context -> {
               assertThat(context)
                   .hasBean("memberlistConnectionDetails")
-                  .hasBean("memberlistConfig")
+                  .hasSingleBean(Config.class)
                   .hasBean("memberlist")
                   .hasBean("memberlistEventPublisher")
                   .hasBean("memberlistLifecycle")
@@ -91,7 +91,7 @@ class BeansTest {
           .doesNotContain(
               "memberlistClusterEventTypes",
               "memberlistJacksonClusterEventCodec",
-              "memberlistSanitizingFunction")
+              "memberlistSanitizerOfStarter")
           .hasSizeLessThanOrEqualTo(30);
     }
   }

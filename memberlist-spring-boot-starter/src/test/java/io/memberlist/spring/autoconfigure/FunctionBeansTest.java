@@ -46,7 +46,9 @@ class FunctionBeansTest {
             "memberlist.websocket.enabled=true")) {
       var beans = application.context().getBeansOfType(Object.class);
 
-      assertThat(beans).containsKeys("memberlistSeeds", "memberlistObservation", "memberlistUiHub");
+      assertThat(beans)
+          .containsKeys(
+              "memberlistSeedsOfStarter", "memberlistObservationOfStarter", "memberlistUiHub");
       assertThat(beans.keySet())
           .filteredOn(
               name -> isOurs(name, beans.get(name)) && isFunction(beans.get(name).getClass()))

@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 
-/** The application has a bean named {@code memberlistConfig}, like the starter's {@link Config}. */
+/** The application has a bean named {@code memberlistConfig} that is not the node's. */
 class TakenConfigNameTest {
 
   private final ApplicationContextRunner runner =
@@ -45,16 +43,6 @@ class TakenConfigNameTest {
     }
   }
 
-  static class OwnNode extends NoDefault {
-    @Bean
-    Memberlist node(@Qualifier("wan") Config config) {
-      return Memberlist.create(config);
-    }
-  }
-
-  record Qualified(
-      @Qualifier("memberlistConfig") Config config, @Qualifier("memberlistConfig") Object any) {}
-
   @ParameterizedTest
   @ValueSource(classes = {NoDefault.class, NoCandidate.class, NoDefaultOfThatName.class})
   void aConfigThatSpringWouldNotInjectLeavesTheStartersInPlace(Class<?> beans) {
@@ -63,24 +51,5 @@ class TakenConfigNameTest {
         .run(
             context ->
                 assertThat(context.getBean(Memberlist.class).config().name()).isEqualTo("a"));
-  }
-
-  @Test
-  void anOwnNodeGetsNoSecondConfig() {
-    runner
-        .withUserConfiguration(OwnNode.class)
-        .run(context -> assertThat(context).getBeanNames(Config.class).containsExactly("wan"));
-  }
-
-  @Test
-  void theQualifierFindsTheStartersConfigWhereTheOwnBeanDoesNotFit() {
-    runner
-        .withUserConfiguration(Taken.class, Qualified.class)
-        .run(
-            context -> {
-              var injected = context.getBean(Qualified.class);
-              assertThat(injected.config().name()).isEqualTo("a");
-              assertThat(injected.any()).isEqualTo("own");
-            });
   }
 }

@@ -134,7 +134,9 @@ class EventMistakesTest {
         .run(
             context -> {
               var registry = new SimpleMeterRegistry();
-              context.getBean("memberlistClusterMetrics", MeterBinder.class).bindTo(registry);
+              context
+                  .getBean("memberlistClusterMetersOfStarter", MeterBinder.class)
+                  .bindTo(registry);
               var waiting = registry.get("memberlist.cluster.events.waiting").gauge();
               var oldest = registry.get("memberlist.cluster.events.oldest").gauge();
               context.addApplicationListener(ApplicationListener.forPayload(event -> free.join()));

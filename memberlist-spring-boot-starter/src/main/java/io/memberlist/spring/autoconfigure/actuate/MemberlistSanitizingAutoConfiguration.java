@@ -2,14 +2,12 @@ package io.memberlist.spring.autoconfigure.actuate;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.internal.config.YieldsName;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -19,14 +17,12 @@ import org.springframework.core.env.ConfigurableEnvironment;
  */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnClass(SanitizingFunction.class)
-@Import(YieldsName.Registrar.class)
 public final class MemberlistSanitizingAutoConfiguration {
 
   @Bean
   @Lazy
   @ConditionalOnMissingBean
-  @YieldsName
-  KeySanitizer memberlistSanitizingFunction(
+  KeySanitizer memberlistSanitizerOfStarter(
       ConfigurableEnvironment environment, ObjectProvider<Memberlist> nodes) {
     return new KeySanitizer(environment, nodes);
   }

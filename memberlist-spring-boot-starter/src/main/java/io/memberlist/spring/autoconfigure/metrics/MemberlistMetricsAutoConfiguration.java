@@ -4,7 +4,6 @@ import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
-import io.memberlist.spring.internal.config.YieldsName;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -14,19 +13,16 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Import;
 
 /** Auto-configuration that binds the node's meters to every registry. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnClass({MeterRegistry.class, MeterBinder.class})
 @ConditionalOnBean({Memberlist.class, MemberlistAutoConfiguration.class})
-@Import(YieldsName.Registrar.class)
 public final class MemberlistMetricsAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean
-  @YieldsName
-  NodeMeters memberlistMetrics(
+  NodeMeters memberlistNodeMetersOfStarter(
       ListableBeanFactory beans,
       MemberlistProperties properties,
       ObjectProvider<MemberlistEventPublisher> publisher) {
@@ -39,8 +35,7 @@ public final class MemberlistMetricsAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean
-  @YieldsName
-  ClusterMeters memberlistClusterMetrics(
+  ClusterMeters memberlistClusterMetersOfStarter(
       ListableBeanFactory beans, MemberlistProperties properties) {
     return new ClusterMeters(beans, properties.getMetricLabels());
   }

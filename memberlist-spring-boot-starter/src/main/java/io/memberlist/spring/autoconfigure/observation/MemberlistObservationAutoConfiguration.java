@@ -3,7 +3,6 @@ package io.memberlist.spring.autoconfigure.observation;
 import io.memberlist.spring.autoconfigure.JoinBoard;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.NodeDecorator;
-import io.memberlist.spring.internal.config.YieldsName;
 import io.memberlist.spring.observation.JoinObservation;
 import io.memberlist.spring.observation.LeaveObservation;
 import io.memberlist.spring.observation.ObservedMemberlist;
@@ -16,7 +15,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Import;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Auto-configuration for observing joins, leaves and reliable sends. */
@@ -28,7 +26,6 @@ import org.springframework.util.function.SingletonSupplier;
     })
 @ConditionalOnClass(ObservationRegistry.class)
 @ConditionalOnBean({ObservationRegistry.class, MemberlistAutoConfiguration.class})
-@Import(YieldsName.Registrar.class)
 public final class MemberlistObservationAutoConfiguration {
 
   MemberlistObservationAutoConfiguration() {}
@@ -42,8 +39,7 @@ public final class MemberlistObservationAutoConfiguration {
    */
   @Bean
   @ConditionalOnMissingBean
-  @YieldsName
-  ObservingDecorator memberlistObservation(
+  ObservingDecorator memberlistObservationOfStarter(
       ObjectProvider<ObservationRegistry> registry,
       ObjectProvider<JoinObservation.Convention> join,
       ObjectProvider<LeaveObservation.Convention> leave,

@@ -40,11 +40,6 @@ public final class ApplicationBeans {
             .toList());
   }
 
-  /** Returns whether the starter defines the node, and so needs a {@link Config} to inject. */
-  boolean leavesNodeToStarter() {
-    return namesOf(Memberlist.class).anyMatch(this::isOfStarter);
-  }
-
   private Stream<String> namesOf(Class<?> type) {
     return Stream.of(beans.getBeanNamesForType(type, true, false));
   }

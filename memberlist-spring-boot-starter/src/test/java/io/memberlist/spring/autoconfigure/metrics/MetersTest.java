@@ -57,7 +57,7 @@ class MetersTest {
           peers.join("two", node.localNode().addressText());
           await().until(() -> node.numMembers() == 3);
 
-          context.getBean("memberlistMetrics", MeterBinder.class).bindTo(registry);
+          context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class).bindTo(registry);
 
           assertThat(registry.get("memberlist.members").gauge().value()).isEqualTo(3);
           assertThat(
@@ -87,7 +87,7 @@ class MetersTest {
         .withPropertyValues("memberlist.secret-key=" + Base64.getEncoder().encodeToString(key))
         .run(
             context -> {
-              var binder = context.getBean("memberlistMetrics", MeterBinder.class);
+              var binder = context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class);
               binder.bindTo(registry);
               binder.bindTo(other);
               var seed = context.getBean(Memberlist.class).localNode().addressText();
@@ -105,7 +105,9 @@ class MetersTest {
 
   @Test
   void metersGoWithTheContextWhereTheRegistryStays() {
-    runner.run(context -> context.getBean("memberlistMetrics", MeterBinder.class).bindTo(registry));
+    runner.run(
+        context ->
+            context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class).bindTo(registry));
 
     assertThat(registry.getMeters()).isEmpty();
   }
@@ -116,7 +118,7 @@ class MetersTest {
         .withPropertyValues("memberlist.metric-labels.team=a")
         .run(
             context -> {
-              context.getBean("memberlistMetrics", MeterBinder.class).bindTo(registry);
+              context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class).bindTo(registry);
               var node = context.getBean(Memberlist.class);
               peers.join("the-peer", node.localNode().addressText());
               await().until(() -> node.numMembers() == 2);
@@ -139,7 +141,7 @@ class MetersTest {
         .withPropertyValues("memberlist.metrics.names=reference")
         .run(
             context -> {
-              context.getBean("memberlistMetrics", MeterBinder.class).bindTo(registry);
+              context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class).bindTo(registry);
 
               assertThat(names(registry))
                   .contains(
@@ -160,7 +162,7 @@ class MetersTest {
         .withUserConfiguration(TwoNodes.class)
         .run(
             context -> {
-              context.getBean("memberlistMetrics", MeterBinder.class).bindTo(registry);
+              context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class).bindTo(registry);
 
               var names =
                   registry.getMeters().stream()
@@ -197,7 +199,7 @@ class MetersTest {
                 assertThat(context)
                     .hasNotFailed()
                     .hasSingleBean(Memberlist.class)
-                    .doesNotHaveBean("memberlistMetrics"));
+                    .doesNotHaveBean("memberlistNodeMetersOfStarter"));
   }
 
   @Configuration(proxyBeanMethods = false)
