@@ -17,7 +17,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
@@ -44,14 +44,14 @@ public final class MemberlistCoordinatorAutoConfiguration {
   MemberlistCoordinator memberlistCoordinator(
       ObjectProvider<Memberlist> memberlist,
       MemberlistCoordinatorProperties properties,
-      ApplicationEventPublisher publisher,
+      ApplicationContext context,
       ObjectProvider<ServiceAnnouncement> announcement,
       NodeTags tags,
       Environment environment) {
     if (announcement.getIfAvailable() == null) {
       tags.beforeAnnouncing(() -> describe(tags, memberlist, environment));
     }
-    return new MemberlistCoordinator(memberlist::getObject, properties, tags, publisher);
+    return new MemberlistCoordinator(memberlist::getObject, properties, tags, context);
   }
 
   /**
