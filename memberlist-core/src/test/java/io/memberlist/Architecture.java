@@ -190,16 +190,6 @@ final class Architecture {
         .resideInAPackage("org.msgpack..");
   }
 
-  /** One class, which only loads where dnsjava is. */
-  ArchRule onlyTheDnsClientKnowsDnsjava() {
-    return noClasses()
-        .that()
-        .haveNameNotMatching(root + "\\.internal\\.net\\.DnsjavaClient(\\$.*)?")
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage("org.xbill..");
-  }
-
   /** A package that only loads where Micrometer is. */
   ArchRule onlyTheBinderKnowsMicrometer() {
     return noClasses()

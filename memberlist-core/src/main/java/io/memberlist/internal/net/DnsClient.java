@@ -2,6 +2,7 @@ package io.memberlist.internal.net;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 
 /** Sends one query to one name server, without a cache or a search list. */
@@ -31,5 +32,6 @@ interface DnsClient {
    * @throws ErrorResponseException if the server responds with an error
    * @throws IOException if no readable response arrives in time
    */
-  List<String> query(InetSocketAddress server, String name, RecordType type) throws IOException;
+  List<String> query(InetSocketAddress server, String name, RecordType type, Duration timeout)
+      throws IOException;
 }

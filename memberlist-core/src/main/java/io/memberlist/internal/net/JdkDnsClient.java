@@ -25,18 +25,12 @@ final class JdkDnsClient implements DnsClient {
 
   static final String FACTORY = "com.sun.jndi.dns.DnsContextFactory";
 
-  private final Duration timeout;
-
-  JdkDnsClient(Duration timeout) {
-    this.timeout = timeout;
-  }
-
   @Override
   @SuppressWarnings("BanJNDI") // the DNS provider returns strings and deserializes nothing
-  public List<String> query(InetSocketAddress server, String name, RecordType type)
-      throws IOException {
+  public List<String> query(
+      InetSocketAddress server, String name, RecordType type, Duration timeout) throws IOException {
     try {
-      var context = context(server);
+      var context = context(server, timeout);
       try {
         var records =
             context
@@ -64,7 +58,7 @@ final class JdkDnsClient implements DnsClient {
   }
 
   @SuppressWarnings("JdkObsolete") // the interface takes a Hashtable
-  private DirContext context(InetSocketAddress server) throws NamingException {
+  private DirContext context(InetSocketAddress server, Duration timeout) throws NamingException {
     var settings = new Hashtable<String, String>();
     settings.put(Context.PROVIDER_URL, url(server));
     settings.put("com.sun.jndi.dns.timeout.initial", String.valueOf(timeout.toMillis()));

@@ -69,7 +69,7 @@ public final class SystemResolver implements Resolver {
    *     used while it cannot be read
    */
   public SystemResolver(String dnsConfigPath) {
-    this(Path.of(dnsConfigPath), Platform.current(), NameServers::ofClassPath);
+    this(Path.of(dnsConfigPath), Platform.current(), NameServers::ofRuntime);
   }
 
   SystemResolver(Path configuredFile, Platform platform, Supplier<NameServers> nameServersFactory) {
@@ -78,9 +78,7 @@ public final class SystemResolver implements Resolver {
     this.nameServersFactory = nameServersFactory;
   }
 
-  /**
-   * Creates the clients on first use, so that a node whose seeds are addresses never loads them.
-   */
+  /** Creates the client on first use, so that a node whose seeds are addresses never loads it. */
   private synchronized NameServers nameServers() {
     if (nameServers == null) {
       nameServers = nameServersFactory.get();
@@ -191,7 +189,7 @@ public final class SystemResolver implements Resolver {
   public List<InetSocketAddress> services(String name) throws UnknownHostException {
     if (!nameServers().canQuery()) {
       throw new NameServerException(
-          "this Java runtime cannot ask one; add the module jdk.naming.dns, or dnsjava:dnsjava");
+          "this Java runtime cannot ask one; add the module jdk.naming.dns");
     }
     var file = Objects.requireNonNullElseGet(customFile(), this::systemFile);
     var targets =
