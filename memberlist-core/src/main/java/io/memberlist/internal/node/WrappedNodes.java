@@ -34,6 +34,15 @@ public final class WrappedNodes {
     }
   }
 
+  /** Returns the node that the wrapper forwards to, or the wrapper itself if it is a fake. */
+  public static Memberlist unwrap(Memberlist wrapper) {
+    try {
+      return behind(wrapper);
+    } catch (RuntimeException mockOrFake) {
+      return wrapper;
+    }
+  }
+
   /**
    * Returns the node that the wrapper forwards to.
    *

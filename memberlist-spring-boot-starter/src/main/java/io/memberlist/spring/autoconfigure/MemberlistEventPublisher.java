@@ -7,6 +7,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.Problem;
+import io.memberlist.internal.node.WrappedNodes;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.event.EventOrigin;
 import io.memberlist.spring.event.JoinSucceededEvent;
@@ -61,7 +62,9 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
   /** The members from before the node's latest start that it has not heard of since, by name. */
   private final Map<String, Node> unconfirmed = new LinkedHashMap<>();
 
+  /** The node behind the bean, because a call from its threads would upset a test's spy. */
   private volatile @Nullable Memberlist started;
+
   private final AtomicLong messageSequence = new AtomicLong();
   private volatile @Nullable DeliveryThread delivery;
 
@@ -281,7 +284,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
     }
     var running = new DeliveryThread(source);
     forgetUnknownNodes(source);
-    started = source;
+    started = WrappedNodes.unwrap(source);
     delivery = running;
     running.thread.start();
   }
