@@ -42,10 +42,11 @@ public interface ChannelHandler {
    * Returns whether a member that has never been heard on this channel may have sent on it. Return
    * false for members that you know not to send, such as Go programs.
    *
-   * <p>It is asked when that member has failed, or has left while this node was paused or out of
-   * reach. If so, {@link #missed} is the next call, because its first messages may have been lost
-   * with it. After such an absence it is also asked for running members, and after a suspicion for
-   * the suspect. Of those, only one that has been restarted meanwhile causes a gap.
+   * <p>It is asked when that member has failed, also after its leave, or has left while this node
+   * was paused or out of reach. If so, {@link #missed} is the next call, because its first messages
+   * may have been lost with it. After such an absence it is also asked for running members, and
+   * after a suspicion for the suspect. Of those, only one that has been restarted meanwhile causes
+   * a gap.
    */
   default boolean maySend(Node member) {
     return true;

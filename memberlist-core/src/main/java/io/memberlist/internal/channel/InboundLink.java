@@ -1,5 +1,6 @@
 package io.memberlist.internal.channel;
 
+import io.memberlist.Node;
 import io.memberlist.channel.Gap;
 import io.memberlist.channel.Gap.Cause;
 import io.memberlist.internal.channel.Frame.Activity;
@@ -7,6 +8,7 @@ import io.memberlist.internal.channel.Frame.Data;
 import io.memberlist.internal.channel.Frame.Status;
 import io.memberlist.internal.log.LogEvent.Level;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the messages that arrive on one channel from one sending node, between its start and its
@@ -158,10 +160,17 @@ final class InboundLink {
     return activity == Activity.ACTIVE && !failureReported;
   }
 
-  /** Reports possible message loss because the sender is gone, and frees the incomplete data. */
-  void reportFailure(HandlerQueue handlerQueue, String reason, long now) {
-    var level = activity == Activity.ACTIVE ? Level.WARN : Level.INFO;
-    handlerQueue.addGap(new Gap(sender, Cause.SENDER_FAILED), level, reason);
+  /**
+   * Reports possible message loss because the sender is gone, and frees the incomplete data. If the
+   * link has had no message, the handler is first asked whether the member sends at all.
+   */
+  void reportFailure(HandlerQueue handlerQueue, @Nullable Node member, String reason, long now) {
+    if (end == 0 && member != null) {
+      handlerQueue.addDeparture(member, reason);
+    } else {
+      var level = activity == Activity.ACTIVE ? Level.WARN : Level.INFO;
+      handlerQueue.addGap(new Gap(sender, Cause.SENDER_FAILED), level, reason);
+    }
     failureReported = true;
     endedAt = now;
     reassembly.release();

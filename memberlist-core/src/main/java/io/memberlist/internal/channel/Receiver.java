@@ -306,7 +306,7 @@ final class Receiver {
     if (handlerQueue == null || LossReporter.owns(link.channel)) {
       link.abandon();
     } else if (link.isOpenEnded()) {
-      link.reportFailure(handlerQueue, reason, host.uptime());
+      link.reportFailure(handlerQueue, host.node(link.sender).orElse(null), reason, host.uptime());
       reportEnd(link);
       if (link.senderLeftAt != Link.NEVER) {
         var report = link.asReport(host.uptime());

@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Memberlist;
+import io.memberlist.Node;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
@@ -25,6 +26,7 @@ class KilledAfterLeaveTest {
 
   private final List<List<String>> heard = new ArrayList<>();
   private final List<Channel> channels = new ArrayList<>();
+  private boolean maySend = true;
   private SimCluster sim;
   private List<Memberlist> nodes;
 
@@ -57,6 +59,11 @@ class KilledAfterLeaveTest {
           public void missed(Gap gap) {
             calls.add("gap");
           }
+
+          @Override
+          public boolean maySend(Node member) {
+            return maySend;
+          }
         };
     channels.add(node.channel("prices", handler));
   }
@@ -81,6 +88,18 @@ class KilledAfterLeaveTest {
 
     assertThat(heard.get(SEED)).containsExactly("gap");
     assertThat(heard.get(OTHER)).containsExactly("gap");
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aMemberThatIsKnownNotToSendCausesNoGap(long seed) {
+    maySend = false;
+    startAndLeave(seed);
+
+    sim.node(SENDER).powerOff();
+    sim.run(ofSeconds(70));
+
+    assertThat(heard).allMatch(List::isEmpty);
   }
 
   @ParameterizedTest
