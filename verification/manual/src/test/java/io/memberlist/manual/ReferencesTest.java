@@ -200,6 +200,7 @@ class ReferencesTest {
     var known = properties();
     known.addAll(meters());
     known.addAll(Set.of("memberlist.cmd", "memberlist.jsa")); // files of the command line
+    known.add("memberlist.dismissals"); // a channel
 
     var bounds = Stream.of("dev/advice.md", "dev/live-page.md", "dev/rare-limits.md");
     for (var page : Stream.concat(Pages.ALL.stream(), bounds).toList()) {

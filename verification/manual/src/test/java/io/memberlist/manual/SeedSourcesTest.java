@@ -8,6 +8,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
@@ -51,11 +52,13 @@ class SeedSourcesTest {
   @Test
   @SuppressWarnings("try")
   void instancesFindEachOtherThroughTheDatabase() {
-    String[] properties = {
-      block("properties", "jdbc").strip(),
-      "spring.main.sources=" + Database.class.getName(),
-      WAIT_FOR_JOIN
-    };
+    var settings =
+        Stream.of(
+            "GOSSIP_KEY=MDEyMzQ1Njc4OWFiY2RlZg==",
+            "spring.main.sources=" + Database.class.getName(),
+            WAIT_FOR_JOIN);
+    var properties =
+        Stream.concat(block("properties", "jdbc").lines(), settings).toArray(String[]::new);
     try (var first = Application.start(properties);
         var second = Application.start(properties)) {
       assertThat(second.memberlist().numMembers()).isEqualTo(2);
