@@ -202,7 +202,7 @@ class ReferencesTest {
     known.addAll(Set.of("memberlist.cmd", "memberlist.jsa")); // files of the command line
     known.add("memberlist.dismissals"); // a channel
 
-    var bounds = Stream.of("dev/advice.md", "dev/live-page.md", "dev/rare-limits.md");
+    var bounds = Stream.of("dev/advice.md", "dev/live-page.md");
     for (var page : Stream.concat(Pages.ALL.stream(), bounds).toList()) {
       var named = NAME.matcher(withoutJava(page)).results().map(MatchResult::group).distinct();
       assertThat(named.filter(name -> !isKnown(name, known))).as(page).isEmpty();
