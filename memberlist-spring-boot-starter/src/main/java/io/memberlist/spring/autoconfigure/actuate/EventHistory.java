@@ -2,6 +2,7 @@ package io.memberlist.spring.autoconfigure.actuate;
 
 import io.memberlist.spring.event.MemberlistEvent;
 import io.memberlist.spring.event.MessageReceivedEvent;
+import io.memberlist.spring.internal.OwnListener;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -10,7 +11,8 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.context.ApplicationListener;
 
 /** Keeps the most recent events, except messages, for the endpoint. */
-final class EventHistory implements ApplicationListener<MemberlistEvent>, AopInfrastructureBean {
+final class EventHistory
+    implements ApplicationListener<MemberlistEvent>, OwnListener, AopInfrastructureBean {
 
   private static final int MAX_EVENTS = 100;
 

@@ -6,12 +6,17 @@ import static org.awaitility.Awaitility.await;
 import io.memberlist.spring.event.EventOrigin;
 import io.memberlist.spring.event.MemberlistStoppedEvent;
 import io.memberlist.spring.event.MessageReceivedEvent;
+import io.memberlist.spring.event.NodeJoinedEvent;
 import io.memberlist.spring.test.Peers;
 import io.memberlist.spring.test.TestApplication;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 
 /** The section {@code events} of the endpoint. */
 class EventHistoryTest {
@@ -79,6 +84,24 @@ class EventHistoryTest {
             .isEqualTo("{\"127.0.0.1:1\":\"connection refused\"}");
       }
     }
+  }
+
+  static class Throwing {
+    @EventListener
+    @Order(Ordered.HIGHEST_PRECEDENCE)
+    void on(NodeJoinedEvent event) {
+      throw new IllegalStateException("from the application");
+    }
+  }
+
+  @Test
+  void alsoThoseAtWhichAListenerThrows() {
+    application =
+        TestApplication.startLean(List.of(Throwing.class), "memberlist.discovery.enabled=false");
+
+    await().until(() -> types().startsWith("MemberlistStartedEvent"));
+
+    assertThat(types()).isEqualTo("MemberlistStartedEvent NodeJoinedEvent");
   }
 
   @Test
