@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.jobs;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -12,6 +13,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
+import org.springframework.scheduling.support.PeriodicTrigger;
 
 /**
  * Wraps a scheduler to repeat a periodic task once if it has asked what this instance owns before
@@ -107,7 +109,10 @@ public final class FirstRuns implements TaskScheduler {
 
   @Override
   public @Nullable ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
-    return scheduler.schedule(task, trigger);
+    if (!(trigger instanceof PeriodicTrigger)) {
+      return scheduler.schedule(task, trigger);
+    }
+    return periodic(task, each -> Objects.requireNonNull(scheduler.schedule(each, trigger)));
   }
 
   @Override

@@ -22,8 +22,11 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.support.PeriodicTrigger;
 
 /** A periodic method whose first run comes before the keys are divided. */
 class FirstRunTest {
@@ -46,7 +49,7 @@ class FirstRunTest {
           .withBean(Daily.class);
 
   @EnableScheduling
-  static class Daily {
+  static class Daily implements SchedulingConfigurer {
     final List<String> runs = new CopyOnWriteArrayList<>();
     private final Ownership ownership;
 
@@ -68,6 +71,13 @@ class FirstRunTest {
     void other() {
       runs.add("other");
     }
+
+    @Override
+    public void configureTasks(ScheduledTaskRegistrar tasks) {
+      tasks.addTriggerTask(
+          () -> runs.add("trigger " + ownership.isMine("acme")),
+          new PeriodicTrigger(Duration.ofDays(1)));
+    }
   }
 
   static class Guarded {
@@ -78,8 +88,8 @@ class FirstRunTest {
 
   private static List<String> runsBeforeTheStart(ApplicationContext context) {
     var runs = context.getBean(Daily.class).runs;
-    await().atMost(LONG).until(() -> runs.size() == 3);
-    assertThat(runs).containsExactlyInAnyOrder("key false", "shards []", "other");
+    await().atMost(LONG).until(() -> runs.size() == 4);
+    assertThat(runs).containsExactlyInAnyOrder("key false", "shards []", "trigger false", "other");
     return runs;
   }
 
@@ -105,9 +115,9 @@ class FirstRunTest {
 
               divideKeys(context);
 
-              await().atMost(LONG).until(() -> runs.size() >= 5);
-              assertThat(runs.subList(3, runs.size()))
-                  .containsExactlyInAnyOrder("key true", "shards [0, 1]");
+              await().atMost(LONG).until(() -> runs.size() >= 7);
+              assertThat(runs.subList(4, runs.size()))
+                  .containsExactlyInAnyOrder("key true", "shards [0, 1]", "trigger true");
             });
   }
 
@@ -123,7 +133,7 @@ class FirstRunTest {
 
           divideKeys(context);
 
-          assertThat(runs).hasSize(3);
+          assertThat(runs).hasSize(4);
         });
   }
 }
