@@ -19,16 +19,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 /** A call that no scheduler makes runs somewhere, or the application does not start. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -211,6 +216,37 @@ class DirectCallsTest {
     assertThat(output).doesNotContain("are skipped elsewhere");
   }
 
+  /** Calls the job at a moment when Spring has scheduled some tasks, but not yet the job's. */
+  record CallerAmidScheduling(Billing billing) implements SchedulingConfigurer {
+    @Override
+    public void configureTasks(ScheduledTaskRegistrar tasks) {
+      tasks.addTriggerTask(
+          () -> {},
+          context -> {
+            billing.bill();
+            return null;
+          });
+    }
+  }
+
+  @Tag("long")
+  @Test
+  void aCallWhileSpringIsSchedulingItsTasksGoesToTheHolder(CapturedOutput output) {
+    billing("holder")
+        .run(
+            holder -> {
+              awaitCoordinator("holder", holder);
+              billing("caller")
+                  .withPropertyValues(joining(holder))
+                  .withBean(CallerAmidScheduling.class)
+                  .run(
+                      caller -> {
+                        assertThat(output).doesNotContain("are skipped elsewhere");
+                        await().atMost(LONG).until(() -> ran.equals(List.of("holder")));
+                      });
+            });
+  }
+
   @Tag("long")
   @Test
   void aJobThatNobodySchedulesRunsOnTheCoordinatorWithOneWarningEach(CapturedOutput output) {
@@ -252,6 +288,26 @@ class DirectCallsTest {
     bare("a")
         .withBean(OwnProcessor.class)
         .withBean("billing", Billing.class, () -> new Billing("a"))
+        .withPropertyValues("bill=* * * * * *")
+        .run(context -> await().atMost(LONG).until(() -> ran.size() > 1));
+
+    assertThat(lines(output, "cannot be told from others")).isOne();
+  }
+
+  /** Replaces the starter's wrapper of the scheduler. */
+  @AutoConfiguration(after = MemberlistCoordinatorAutoConfiguration.class)
+  static class SchedulerLibrary {
+    @Bean
+    SchedulingConfigurer ownScheduler(ThreadPoolTaskScheduler scheduler) {
+      return tasks -> tasks.setTaskScheduler(scheduler);
+    }
+  }
+
+  @Test
+  void theTicksOfASchedulerThatIsNotWrappedAreNotForwarded(CapturedOutput output) {
+    billing("a")
+        .withConfiguration(AutoConfigurations.of(SchedulerLibrary.class))
+        .withBean(ThreadPoolTaskScheduler.class)
         .withPropertyValues("bill=* * * * * *")
         .run(context -> await().atMost(LONG).until(() -> ran.size() > 1));
 

@@ -234,7 +234,7 @@ public final class JobGuard implements MethodInterceptor {
       return jobs.askCalled(guarded.name, call, late);
     }
     var times = jobs.times(guarded.name);
-    if (times != null && schedulerBegun.getAsBoolean() && !times.schedule.isScheduled()) {
+    if (times != null && schedulerBegun.getAsBoolean() && times.schedule.hidesTicks()) {
       // This may be a tick, and forwarding those would run the job once for each instance.
       guarded.warnOnce("its scheduler's calls cannot be told from others");
       return jobs.askCalled(guarded.name, call, late);

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -76,6 +77,9 @@ final class Schedule {
   private final Instant created = Instant.now();
   private Duration initialDelay = Duration.ZERO;
   private int cancelled;
+
+  /** Whether Spring is going to schedule the tasks in such a way that they are recognised. */
+  private volatile BooleanSupplier expected = () -> false;
 
   private Schedule() {}
 
@@ -202,6 +206,15 @@ final class Schedule {
   /** Returns whether a task has been recognised for each annotation. */
   boolean isScheduled() {
     return scheduled.size() >= declared.size();
+  }
+
+  void expectTasksWhile(BooleanSupplier condition) {
+    expected = condition;
+  }
+
+  /** Returns whether the scheduler's calls look like any others. */
+  boolean hidesTicks() {
+    return !isScheduled() && !expected.getAsBoolean();
   }
 
   private Stream<Part> parts() {

@@ -171,8 +171,24 @@ public final class ScheduledJobs {
     return list.stream().anyMatch(each -> each == job);
   }
 
-  /** Records that Spring is about to schedule the existing jobs. */
-  public void schedulerBegins() {
+  /**
+   * Records that Spring is about to schedule the existing jobs. Other threads can call a job before
+   * it is done, so this notes whose tasks will be recognised unless the scheduler is replaced.
+   */
+  public synchronized void schedulerBegins(ScheduledTaskRegistrar tasks) {
+    var wrapper = tasks.getScheduler();
+    var waiting =
+        Stream.of(
+                tasks.getCronTaskList(),
+                tasks.getFixedRateTaskList(),
+                tasks.getFixedDelayTaskList())
+            .flatMap(list -> list.stream().map(task -> task.getRunnable()))
+            .toList();
+    for (var job : unscheduled) {
+      if (waiting.stream().anyMatch(task -> isTaskOf(task, job.method, job.proxy))) {
+        job.schedule.expectTasksWhile(() -> wrapper != null && tasks.getScheduler() == wrapper);
+      }
+    }
     var present = runner;
     if (present != null) {
       present.schedulerBegins();
