@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
-import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -34,8 +34,11 @@ final class EnclosingScopes implements TransactionExecutionListener {
 
   private EnclosingScopes() {}
 
-  /** Replaces the manager's list of listeners, because other threads may be iterating over it. */
-  static void watch(ConfigurableTransactionManager manager) {
+  /**
+   * Replaces the manager's list of listeners, because other threads may be iterating over it. With
+   * a wider parameter type, the JVM would need spring-tx to verify the caller.
+   */
+  static void watch(AbstractPlatformTransactionManager manager) {
     var all = new CopyOnWriteArrayList<>(manager.getTransactionExecutionListeners());
     if (all.addIfAbsent(LISTENER)) {
       manager.setTransactionExecutionListeners(all);
