@@ -348,6 +348,25 @@ class WhichCachesTest {
         .run(it -> assertThat(it).hasNotFailed());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "own"})
+  void aCacheThatHidesItsStoreDoesNotStopTheStartup(String listed) {
+    var manager = new SimpleCacheManager();
+    Cache cache =
+        new NoOpCache("own") {
+          @Override
+          public Object getNativeCache() {
+            throw new UnsupportedOperationException();
+          }
+        };
+    manager.setCaches(List.of(cache));
+
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.caches=" + listed)
+        .withBean(CacheManager.class, () -> manager)
+        .run(it -> assertThat(it).hasNotFailed());
+  }
+
   @Test
   @Tag("boot")
   void aRemovedCacheGoesWithItsMeters() {

@@ -212,6 +212,39 @@ class CopiesTest {
     assertThat(prices.get("tea")).isNull();
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void aPutAfterAnEvictionOfTheSameInstanceIsKept(Kind kind) {
+    start(kind);
+    b.user("first");
+    var users = b.cache("users");
+    onAnotherThread(() -> List.of("ann", "bob").forEach(users::get));
+
+    users.evict("ann");
+    users.put("ann", "new");
+    assertThat(users.get("ann")).isNotNull();
+
+    users.clear();
+    users.put("bob", "new");
+    assertThat(users.get("bob")).isNotNull();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aPutThatRestoresAnEarlierConstantIsAChange(Kind kind) {
+    start(kind);
+    var prices = a.cache("prices");
+    prices.put("tea", "on sale");
+    onAnotherThread(() -> prices.put("tea", "sold out"));
+    shop.settle();
+    b.prices().plain("tea", () -> "sold out");
+
+    prices.put("tea", "on sale");
+    shop.settle();
+
+    assertThat(b.cache("prices").get("tea")).isNull();
+  }
+
   private static String after(Runnable work) {
     work.run();
     return "old";

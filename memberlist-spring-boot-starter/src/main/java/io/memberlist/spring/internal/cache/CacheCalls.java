@@ -29,8 +29,8 @@ final class CacheCalls implements Proxies.CacheAdvice {
     this.name = name;
     target = Decorators.withoutInnerProxy(cache);
     store = Decorators.unwrap(cache);
-    entries = new StoredEntries(store);
     shared = caches.share(name, store);
+    entries = new StoredEntries(store, key -> shared.copies().misses().version(key));
     proxy = Proxies.ofCache(target, this);
   }
 

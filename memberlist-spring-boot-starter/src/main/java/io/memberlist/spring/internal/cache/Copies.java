@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A <em>fill</em> stores what was loaded after a miss. It is a loader's put, or the answer to
  *       a miss of that key in the last 30 seconds, on any thread. Each miss counts once. A fill
  *       stays local, because the instances would otherwise keep evicting each other's entries.
- *   <li>A fill is discarded if another instance or thread has evicted its key since the miss.
+ *   <li>A fill is discarded if another instance has evicted its key since the miss. A loader's is
+ *       also discarded if another thread has.
  *   <li>Any other put is a <em>change</em>, which evicts the key on the other instances. It stays
  *       local only if every instance runs that code, if it puts back the object that the entry
  *       holds, as Spring Security does after each read, or if it counts: that is, it replaces an

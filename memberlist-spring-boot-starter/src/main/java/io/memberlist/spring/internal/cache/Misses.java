@@ -9,7 +9,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +62,7 @@ final class Misses {
   /** By hash instead of by key, because a caller may change a key that was never stored. */
   private final Map<Integer, Deque<Miss>> byHash = new HashMap<>();
 
+  private final AtomicIntegerArray versions = new AtomicIntegerArray(251);
   private volatile long evictions;
   private long forgotten;
 
@@ -151,6 +154,7 @@ final class Misses {
   @SuppressWarnings("NonAtomicVolatileUpdate") // It is written only under the lock.
   synchronized void evicted(@Nullable Object key) {
     evictions++;
+    nextVersion(key);
     for (var miss : candidates(key)) {
       miss.outdated |= key == null || miss.key.equals(key);
     }
@@ -158,14 +162,31 @@ final class Misses {
 
   /**
    * Like {@link #evicted}, for a change by this thread. That thread knows of the change, so its own
-   * load stays valid, and its next put of the key is no answer to an earlier miss.
+   * load stays valid, and its next put of the key is no answer to an earlier miss. A miss by hand
+   * stays valid too: it may never be answered, and would then cost the next put its value.
    */
   synchronized void changed(@Nullable Object key) {
+    nextVersion(key);
     for (var miss : candidates(key)) {
       if (key == null || miss.key.equals(key)) {
-        miss.outdated |= !miss.isOfThisThread();
+        miss.outdated |= miss.claimed && !miss.isOfThisThread();
         miss.claimed |= miss.isOfThisThread() && key != null;
       }
+    }
+  }
+
+  /**
+   * Returns a number that differs after each eviction or change of the key, and of a few others.
+   */
+  int version(Object key) {
+    return versions.get(Math.floorMod(key.hashCode(), versions.length()));
+  }
+
+  private void nextVersion(@Nullable Object key) {
+    if (key == null) {
+      IntStream.range(0, versions.length()).forEach(versions::incrementAndGet);
+    } else {
+      versions.incrementAndGet(Math.floorMod(key.hashCode(), versions.length()));
     }
   }
 

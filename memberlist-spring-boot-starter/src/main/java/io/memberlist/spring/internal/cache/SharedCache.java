@@ -165,8 +165,12 @@ final class SharedCache {
   }
 
   private static boolean mayHaveEntries(Cache store) {
-    var keys = Stores.keys(store);
-    return keys == null || keys.findAny().isPresent();
+    try {
+      var keys = Stores.keys(store);
+      return keys == null || keys.findAny().isPresent();
+    } catch (RuntimeException e) {
+      return true; // A disk tier may hold an entry that this version cannot read.
+    }
   }
 
   /**

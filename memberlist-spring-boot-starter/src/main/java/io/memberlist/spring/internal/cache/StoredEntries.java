@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.cache;
 
 import java.lang.ref.WeakReference;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
@@ -10,27 +11,31 @@ import org.springframework.cache.support.NullValue;
 /**
  * Looks at the entries of a cache, so that no loader runs and no statistic changes. Only maps and
  * Caffeine can show a value that way. For any other store, and for one that hands out copies, the
- * value that the thread has last read or put stands for it. Thread-safe.
+ * value that the thread has last read or put stands for it, until that key is changed. Thread-safe.
  */
 final class StoredEntries {
 
   private static final class Hit extends WeakReference<Object> {
     final Object key;
+    final int version;
 
-    Hit(Object key, Object value) {
+    Hit(Object key, Object value, int version) {
       super(value);
+      this.version = version;
       this.key = key;
     }
   }
 
   private final Cache store;
+  private final ToIntFunction<Object> versions;
   private final boolean local;
   private final @Nullable Map<?, ?> values;
 
   @SuppressWarnings("ThreadLocalUsage") // Each cache has its own.
   private final ThreadLocal<@Nullable Hit> lastHit = new ThreadLocal<>();
 
-  StoredEntries(Cache store) {
+  StoredEntries(Cache store, ToIntFunction<Object> versions) {
+    this.versions = versions;
     this.store = store;
     local = Stores.isLocal(store);
     boolean copies = store instanceof ConcurrentMapCache map && map.isStoreByValue();
@@ -42,7 +47,7 @@ final class StoredEntries {
   }
 
   void hit(Object key, @Nullable Object value) {
-    lastHit.set(new Hit(key, stored(value)));
+    lastHit.set(new Hit(key, stored(value), versions.applyAsInt(key)));
   }
 
   boolean isKnownToHave(Object key) {
@@ -53,7 +58,7 @@ final class StoredEntries {
   Copies.Entry replacedBy(Object key, @Nullable Object replacement) {
     var hit = needsHits() ? lastHit.get() : null;
     boolean wasRead = hit != null && hit.key.equals(key);
-    var read = hit != null && wasRead ? hit.get() : null;
+    var read = hit != null && wasRead && hit.version == versions.applyAsInt(key) ? hit.get() : null;
     if (needsHits()) {
       hit(key, replacement);
     }

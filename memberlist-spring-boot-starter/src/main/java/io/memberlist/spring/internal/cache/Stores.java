@@ -97,8 +97,17 @@ final class Stores {
 
   /** Returns the cache's entries, or null unless its native store is a map or a Caffeine cache. */
   static @Nullable Map<?, ?> entries(Cache cache) {
-    var store = cache.getNativeCache();
+    var store = storeOf(cache);
     return store instanceof Map<?, ?> map ? map : CAFFEINE ? Caffeine.asMap(store) : null;
+  }
+
+  /** Returns the native store, or the cache itself if an application's class does not show one. */
+  private static Object storeOf(Cache cache) {
+    try {
+      return cache.getNativeCache();
+    } catch (UnsupportedOperationException e) {
+      return cache;
+    }
   }
 
   /** Returns whether a {@linkplain #isLocal local} cache has the key, without loading it. */
@@ -115,7 +124,7 @@ final class Stores {
     if (entries != null) {
       return entries.keySet().stream();
     }
-    return JCACHE ? JCaches.keys(cache.getNativeCache()) : null;
+    return JCACHE ? JCaches.keys(storeOf(cache)) : null;
   }
 
   /** Returns whether a cache is known to be local, and to load a missing entry by itself. */
@@ -130,7 +139,7 @@ final class Stores {
    * maps count, because the clients of data grids are maps too.
    */
   static boolean hasLocalStore(Cache cache) {
-    var store = cache.getNativeCache();
+    var store = storeOf(cache);
     return (store instanceof Map && store.getClass().getName().startsWith("java."))
         || (CAFFEINE && Caffeine.asMap(store) != null)
         || isAny(EHCACHES, store)
