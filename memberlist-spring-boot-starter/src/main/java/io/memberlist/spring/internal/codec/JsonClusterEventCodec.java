@@ -6,8 +6,13 @@ import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.internal.spi.JsonMapping;
 import io.memberlist.spring.internal.spi.UnreadableJsonException;
 import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.function.SingletonSupplier;
@@ -18,7 +23,7 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
   private final SingletonSupplier<JsonMapping> standard;
   private final SingletonSupplier<JsonMapping> own;
   private final SingletonSupplier<JsonMapping> exact;
-  private final SingletonSupplier<List<JsonMapping>> renamed;
+  private final SingletonSupplier<List<JsonMapping>> others;
 
   /**
    * Creates a codec that creates each mapper when it first needs it.
@@ -30,7 +35,9 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
     this.standard = SingletonSupplier.of(standard);
     own = SingletonSupplier.of(() -> standard().ofApplication(beans));
     exact = SingletonSupplier.of(() -> own().equals(standard()) ? own() : own().exact(standard()));
-    renamed = SingletonSupplier.of(() -> own().renamed());
+    others =
+        SingletonSupplier.of(
+            () -> Stream.concat(Stream.of(standard()), own().renamed().stream()).toList());
   }
 
   JsonMapping standard() {
@@ -84,7 +91,7 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
   Object read(Payload payload, Type type) {
     if (payload.common()) {
       try {
-        return read(standard(), payload.body(), type, false);
+        return read(standard(), payload.body(), type);
       } catch (RuntimeException e) {
         // The class of this application may need its mapper.
       }
@@ -94,29 +101,68 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
 
   /**
    * Reads the JSON of some application's mapper. A mapper with other names would leave the fields
-   * empty, so this looks for one that knows them all.
+   * empty, so this takes the one that knows the most of them. If this application's mapper fails,
+   * another must know them all.
    */
   private Object readOwn(byte[] body, Type type) {
-    var value = readAllFields(List.of(own(), standard()), body, type);
-    value = value != null ? value : readAllFields(renamed.obtain(), body, type);
-    return value != null ? value : read(own(), body, type, false);
-  }
-
-  private static @Nullable Object readAllFields(List<JsonMapping> mappers, byte[] body, Type type) {
-    for (var each : mappers) {
-      try {
-        return read(each, body, type, true);
-      } catch (RuntimeException e) {
-        // Try the next mapper.
+    var best = tryToRead(own(), body, type);
+    if (best != null && best.unknownNames == 0) {
+      return best.value;
+    }
+    for (var mapper : others.obtain()) {
+      var next = tryToRead(mapper, body, type);
+      if (next != null && next.unknownNames == 0) {
+        return next.value;
+      }
+      if (next != null && best != null && next.unknownNames < best.unknownNames) {
+        best = next;
       }
     }
-    return null;
+    return best != null ? best.value : read(own(), body, type);
   }
 
-  static Object read(JsonMapping mapper, byte[] body, Type type, boolean allFields) {
+  /** A value, and how many names of its JSON are missing when its mapper writes it again. */
+  private record Reading(Object value, int unknownNames) {}
+
+  private @Nullable Reading tryToRead(JsonMapping mapper, byte[] body, Type type) {
     Object value;
     try {
-      value = mapper.read(body, type, allFields);
+      value = read(mapper, body, type);
+    } catch (RuntimeException e) {
+      return null;
+    }
+    try {
+      var again = write(mapper, value, type, Integer.MAX_VALUE);
+      if (Arrays.equals(again, body)) {
+        return new Reading(value, 0);
+      }
+      var unknown = namesIn(body);
+      unknown.removeAll(namesIn(again));
+      return new Reading(value, unknown.size());
+    } catch (RuntimeException | StackOverflowError e) {
+      return new Reading(value, Integer.MAX_VALUE); // A getter may need a field that is empty.
+    }
+  }
+
+  private Set<Object> namesIn(byte[] json) {
+    var names = new HashSet<Object>();
+    collectNames(standard().read(json, Object.class), names);
+    return names;
+  }
+
+  private static void collectNames(@Nullable Object data, Set<Object> names) {
+    if (data instanceof Map<?, ?> fields) {
+      names.addAll(fields.keySet());
+      fields.values().forEach(each -> collectNames(each, names));
+    } else if (data instanceof List<?> elements) {
+      elements.forEach(each -> collectNames(each, names));
+    }
+  }
+
+  static Object read(JsonMapping mapper, byte[] body, Type type) {
+    Object value;
+    try {
+      value = mapper.read(body, type);
     } catch (UnreadableJsonException e) {
       throw new UnreadableException(String.valueOf(e.getMessage()));
     }

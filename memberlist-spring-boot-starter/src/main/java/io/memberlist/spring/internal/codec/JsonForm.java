@@ -115,12 +115,12 @@ final class JsonForm {
   }
 
   private @Nullable Object readShown(byte[] shown) {
-    var visible = read(json.exact(), shown, type, false);
+    var visible = read(json.exact(), shown, type);
     return haveSameData(write(json.exact(), visible, Integer.MAX_VALUE), shown) ? visible : null;
   }
 
   private @Nullable Written ifWhole(Object sent, byte[] body, byte[] shown, boolean hides) {
-    var copy = read(json.standard(), body, type, false);
+    var copy = read(json.standard(), body, type);
     // Compare the bytes first, because an entity's equals may load a lazy field or follow a cycle.
     boolean whole =
         haveSameData(write(showing(), copy, Integer.MAX_VALUE), shown)
@@ -134,7 +134,7 @@ final class JsonForm {
   }
 
   private @Nullable Object data(byte[] body) {
-    var data = json.standard().read(body, Object.class, false);
+    var data = json.standard().read(body, Object.class);
     if (data instanceof Map<?, ?> fields
         && type instanceof Class<?> event
         && ApplicationEvent.class.isAssignableFrom(event)) {

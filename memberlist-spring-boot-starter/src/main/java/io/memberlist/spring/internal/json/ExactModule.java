@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.json;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.memberlist.spring.internal.spi.FormattedValues;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -50,6 +51,16 @@ final class ExactModule extends SimpleModule {
     public @Nullable Object findSerializer(MapperConfig<?> config, Annotated type) {
       return type instanceof AnnotatedClass && FormattedValues.include(type.getRawType())
           ? new Writer(standard.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE))
+          : null;
+    }
+
+    /** A value that is only kept out of the application's input is shown, so the copy needs it. */
+    @Override
+    public JsonProperty.@Nullable Access findPropertyAccess(
+        MapperConfig<?> config, Annotated member) {
+      var property = member.getAnnotation(JsonProperty.class);
+      return property != null && property.access() == JsonProperty.Access.READ_ONLY
+          ? JsonProperty.Access.READ_WRITE
           : null;
     }
 

@@ -3,12 +3,14 @@ package io.memberlist.spring.internal.json;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
+import io.memberlist.spring.internal.spi.FormattedValues;
 import io.memberlist.spring.internal.spi.JsonMapping;
 import io.memberlist.spring.internal.spi.NodeJson;
 import io.memberlist.spring.internal.spi.UnreadableJsonException;
 import java.io.OutputStream;
 import java.lang.reflect.Member;
 import java.lang.reflect.Type;
+import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -50,6 +52,9 @@ public final class Jackson3Mapping implements JsonMapping {
             .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
             .disable(DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
             .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
+            .withConfigOverride(
+                ZonedDateTime.class,
+                zoned -> zoned.setFormat(FormattedValues.asText(zoned.getFormat())))
             .build();
   }
 
@@ -179,12 +184,11 @@ public final class Jackson3Mapping implements JsonMapping {
   }
 
   @Override
-  public @Nullable Object read(byte[] json, Type type, boolean allFields) {
+  public @Nullable Object read(byte[] json, Type type) {
     try {
       var reader =
           readers.computeIfAbsent(type, any -> mapper.readerFor(mapper.constructType(type)));
-      return (allFields ? reader.with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES) : reader)
-          .readValue(json);
+      return reader.readValue(json);
     } catch (JacksonException e) {
       throw new UnreadableJsonException(
           e,

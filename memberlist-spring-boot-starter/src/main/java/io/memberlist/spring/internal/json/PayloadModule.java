@@ -5,21 +5,16 @@ import io.memberlist.spring.internal.spi.FormattedValues;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.springframework.context.ApplicationEvent;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.BeanDescription;
-import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
-import tools.jackson.databind.deser.BeanDeserializerBuilder;
-import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.jdk.NumberDeserializers;
 import tools.jackson.databind.jsontype.TypeSerializer;
 import tools.jackson.databind.module.SimpleModule;
@@ -37,7 +32,6 @@ final class PayloadModule extends SimpleModule {
   PayloadModule() {
     super(PayloadModule.class.getName());
     setSerializerModifier(new Hiding());
-    setDeserializerModifier(new KnownTimestamp());
     addDeserializer(
         Number.class, (ValueDeserializer<Number>) (ValueDeserializer<?>) new Decimals());
     addAbstractTypeMapping(Set.class, LinkedHashSet.class);
@@ -64,23 +58,6 @@ final class PayloadModule extends SimpleModule {
         }
       }
       return all;
-    }
-  }
-
-  /** An event's timestamp is written but cannot be set. It must not count as an unknown field. */
-  private static final class KnownTimestamp extends ValueDeserializerModifier {
-    private static final long serialVersionUID = 1L;
-
-    @Override
-    public BeanDeserializerBuilder updateBuilder(
-        DeserializationConfig config,
-        BeanDescription.Supplier bean,
-        BeanDeserializerBuilder builder) {
-      if (ApplicationEvent.class.isAssignableFrom(bean.getBeanClass())
-          && !builder.hasProperty(PropertyName.construct("timestamp"))) {
-        builder.addIgnorable("timestamp");
-      }
-      return builder;
     }
   }
 

@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.memberlist.cluster.internal.codec.TooLargeException;
 import io.memberlist.cluster.internal.codec.UnreadableException;
 import io.memberlist.spring.test.Mappers;
 import java.math.BigDecimal;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -98,6 +100,47 @@ class PayloadsTest {
       assertThat(USUAL.read(own, Account.class).fullName()).isEqualTo("ada");
       assertThat(SNAKE.read(own, Account.class).fullName()).isEqualTo("ada");
     }
+  }
+
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  record Lenient(String fullName) {}
+
+  @Test
+  void theNamesAreFoundAlthoughTheSenderHasAnotherField() {
+    for (var json :
+        List.of("{\"fullName\":\"ada\",\"age\":1}", "{\"full_name\":\"ada\",\"age\":1}")) {
+      var own = new Payload("json", json.getBytes(UTF_8), false);
+
+      for (var to : List.of(USUAL, SNAKE)) {
+        assertThat(to.read(own, Account.class).fullName()).isEqualTo("ada");
+        assertThat(to.read(own, Lenient.class).fullName()).isEqualTo("ada");
+      }
+    }
+  }
+
+  record Booked(
+      @JsonFormat(pattern = "yyyy-MM-dd HH:mmXXX") ZonedDateTime startsAt, ZonedDateTime endsAt) {}
+
+  @Test
+  void aZonedTimeIsWrittenInThePatternOfItsField() {
+    var time = ZonedDateTime.parse("2026-03-01T00:30+01:00[Europe/Oslo]");
+    var booked = new Booked(time.withFixedOffsetZone(), time);
+
+    for (var from : List.of(USUAL, SNAKE)) {
+      assertThat(USUAL.read(from.write(booked), Booked.class)).isEqualTo(booked);
+    }
+  }
+
+  record Row(@JsonProperty(access = JsonProperty.Access.READ_ONLY) Long id, Card card) {}
+
+  @Test
+  void aListKeepsAReadOnlyFieldBesideAMask() {
+    var masking = Application.withMapper(Mappers.withSerializer(Card.class));
+
+    var list =
+        masking.listWriter(Row.class).write(List.of(new Row(7L, new Card(SECRET))), MAX_BYTES);
+
+    assertThat(BARE.readList(list, Row.class)).isEqualTo(List.of(new Row(7L, new Card("****"))));
   }
 
   record Rate(BigDecimal value) {}

@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.boot3;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -45,6 +46,15 @@ final class Jackson2ExactModule extends SimpleModule {
     public @Nullable Object findSerializer(Annotated type) {
       return type instanceof AnnotatedClass && FormattedValues.include(type.getRawType())
           ? new Writer(standard.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE))
+          : null;
+    }
+
+    /** A value that is only kept out of the application's input is shown, so the copy needs it. */
+    @Override
+    public JsonProperty.@Nullable Access findPropertyAccess(Annotated member) {
+      var property = member.getAnnotation(JsonProperty.class);
+      return property != null && property.access() == JsonProperty.Access.READ_ONLY
+          ? JsonProperty.Access.READ_WRITE
           : null;
     }
 

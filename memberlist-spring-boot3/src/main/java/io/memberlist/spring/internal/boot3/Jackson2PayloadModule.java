@@ -4,16 +4,12 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
-import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.NumberDeserializers;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
@@ -25,7 +21,6 @@ import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.springframework.context.ApplicationEvent;
 
 /** The twin of the starter's {@code PayloadModule}, for Jackson 2. */
 final class Jackson2PayloadModule extends SimpleModule {
@@ -35,7 +30,6 @@ final class Jackson2PayloadModule extends SimpleModule {
   Jackson2PayloadModule() {
     super(Jackson2PayloadModule.class.getName());
     setSerializerModifier(new Hiding());
-    setDeserializerModifier(new KnownTimestamp());
     addDeserializer(Number.class, (JsonDeserializer<Number>) (JsonDeserializer<?>) new Decimals());
     addAbstractTypeMapping(Set.class, LinkedHashSet.class);
   }
@@ -61,21 +55,6 @@ final class Jackson2PayloadModule extends SimpleModule {
         }
       }
       return all;
-    }
-  }
-
-  /** An event's timestamp is written but cannot be set. It must not count as an unknown field. */
-  private static final class KnownTimestamp extends BeanDeserializerModifier {
-    private static final long serialVersionUID = 1L;
-
-    @Override
-    public BeanDeserializerBuilder updateBuilder(
-        DeserializationConfig config, BeanDescription bean, BeanDeserializerBuilder builder) {
-      if (ApplicationEvent.class.isAssignableFrom(bean.getBeanClass())
-          && !builder.hasProperty(PropertyName.construct("timestamp"))) {
-        builder.addIgnorable("timestamp");
-      }
-      return builder;
     }
   }
 

@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.spi;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.time.temporal.TemporalAccessor;
@@ -7,6 +8,7 @@ import java.time.temporal.TemporalAmount;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /** Numbers, times and enums. An application's serializers format these, and do not hide them. */
@@ -28,6 +30,14 @@ public final class FormattedValues {
     boolean ofJdk = boxed.getName().startsWith("java.") || boxed.getName().startsWith("sun.");
     return Enum.class.isAssignableFrom(type)
         || (ofJdk && KINDS.stream().anyMatch(kind -> kind.isAssignableFrom(boxed)));
+  }
+
+  /**
+   * Returns the format for a {@code ZonedDateTime}, based on the application's. Unless its shape is
+   * text, Jackson writes the zone's ID in place of a field's pattern, and then cannot read that.
+   */
+  public static JsonFormat.Value asText(JsonFormat.@Nullable Value format) {
+    return JsonFormat.Value.forShape(JsonFormat.Shape.STRING).withOverrides(format);
   }
 
   /** Reads a decimal for a field that declares no class: a Double, unless that would round it. */

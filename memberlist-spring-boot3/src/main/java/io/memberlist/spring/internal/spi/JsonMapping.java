@@ -60,8 +60,7 @@ public interface JsonMapping {
   /**
    * Reads a value, which is null if the JSON is {@code null}.
    *
-   * @param allFields whether to refuse a field that the type lacks
    * @throws UnreadableJsonException if it is no such value
    */
-  @Nullable Object read(byte[] json, Type type, boolean allFields);
+  @Nullable Object read(byte[] json, Type type);
 }
