@@ -4,7 +4,6 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.core.serializer.support.SerializationDelegate;
@@ -15,21 +14,26 @@ import org.springframework.core.serializer.support.SerializationDelegate;
  */
 final class CacheConstructor {
 
-  /** For each cache class, the getters that supply its constructor's arguments, in order. */
-  private static final Map<String, List<String>> GETTERS =
-      Map.of(
-          "org.springframework.cache.support.AbstractValueAdaptingCache",
-          List.of("isAllowNullValues"),
-          "org.springframework.cache.concurrent.ConcurrentMapCache",
-          List.of("getName", "getNativeCache", "isAllowNullValues"),
-          "org.springframework.cache.caffeine.CaffeineCache",
-          List.of("getName", "getNativeCache", "isAllowNullValues"),
-          "org.springframework.cache.jcache.JCacheCache",
-          List.of("getNativeCache", "isAllowNullValues"),
-          "org.springframework.cache.transaction.TransactionAwareCacheDecorator",
-          List.of("getTargetCache"),
-          "org.springframework.data.redis.cache.RedisCache",
-          List.of("getName", "getNativeCache", "getCacheConfiguration"));
+  /** A cache class, and the getters that supply a constructor's arguments, in order. */
+  private record Signature(String type, List<String> getters) {
+    Signature(String type, String... getters) {
+      this("org.springframework." + type, List.of(getters));
+    }
+  }
+
+  private static final String NULLS = "isAllowNullValues";
+
+  /** The first that works is used. {@code getAsyncCache} throws for a synchronous cache. */
+  private static final List<Signature> SIGNATURES =
+      List.of(
+          new Signature("cache.support.AbstractValueAdaptingCache", NULLS),
+          new Signature("cache.concurrent.ConcurrentMapCache", "getName", "getNativeCache", NULLS),
+          new Signature("cache.caffeine.CaffeineCache", "getName", "getAsyncCache", NULLS),
+          new Signature("cache.caffeine.CaffeineCache", "getName", "getNativeCache", NULLS),
+          new Signature("cache.jcache.JCacheCache", "getNativeCache", NULLS),
+          new Signature("cache.transaction.TransactionAwareCacheDecorator", "getTargetCache"),
+          new Signature(
+              "data.redis.cache.RedisCache", "getName", "getNativeCache", "getCacheConfiguration"));
 
   /**
    * A placeholder that makes the proxy's {@code isStoreByValue} return true. It is never called,
@@ -55,13 +59,18 @@ final class CacheConstructor {
     constructor = proxy.getConstructor(types.toArray(Class<?>[]::new));
   }
 
-  /** Returns the constructor for a proxy that extends {@code base}, or null if none is known. */
-  static @Nullable CacheConstructor of(Class<?> base, Class<?> proxy) {
-    var names = GETTERS.get(base.getName());
+  /** Returns the known constructors for a proxy that extends {@code base}. */
+  static List<CacheConstructor> of(Class<?> base, Class<?> proxy) {
     try {
-      return names == null ? null : new CacheConstructor(base, proxy, names);
+      var all = new ArrayList<CacheConstructor>();
+      for (var signature : SIGNATURES) {
+        if (signature.type.equals(base.getName())) {
+          all.add(new CacheConstructor(base, proxy, signature.getters));
+        }
+      }
+      return all;
     } catch (NoSuchMethodException e) {
-      return null;
+      return List.of();
     }
   }
 

@@ -11,9 +11,12 @@ final class CacheProxies implements UnaryOperator<Cache> {
   private record Proxied(Cache target, Cache proxy) {}
 
   private final SharedCaches caches;
+  private final boolean exact;
   private final Map<String, Proxied> latest = new ConcurrentHashMap<>();
 
-  CacheProxies(SharedCaches caches) {
+  /** {@code exact} says whether a proxy must have the class of its cache. */
+  CacheProxies(SharedCaches caches, boolean exact) {
+    this.exact = exact;
     this.caches = caches;
   }
 
@@ -27,7 +30,7 @@ final class CacheProxies implements UnaryOperator<Cache> {
     if (!caches.needsProxy(cache)) {
       return cache;
     }
-    var proxy = new CacheCalls(caches, name, cache).proxy();
+    var proxy = new CacheCalls(caches, name, cache, exact).proxy();
     latest.put(name, new Proxied(cache, proxy));
     return proxy;
   }

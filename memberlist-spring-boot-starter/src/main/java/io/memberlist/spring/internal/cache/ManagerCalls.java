@@ -13,6 +13,7 @@ final class ManagerCalls implements Proxies.Advice {
 
   private final SharedCaches caches;
   private final CacheProxies proxies;
+  private final CacheProxies exactProxies;
   private final String beanName;
 
   /** The caches of earlier resets, which the manager may no longer list. */
@@ -21,6 +22,7 @@ final class ManagerCalls implements Proxies.Advice {
   ManagerCalls(SharedCaches caches, CacheProxies proxies, String beanName) {
     this.caches = caches;
     this.proxies = proxies;
+    this.exactProxies = caches.exactProxies();
     this.beanName = beanName;
   }
 
@@ -37,8 +39,10 @@ final class ManagerCalls implements Proxies.Advice {
     }
     var result = call.proceed();
     if (result instanceof Cache cache) {
+      var declared = call.method().getReturnType();
       var proxy = proxies.apply(cache);
-      return call.method().getReturnType().isInstance(proxy) ? proxy : cache;
+      proxy = declared.isInstance(proxy) ? proxy : exactProxies.apply(cache);
+      return declared.isInstance(proxy) ? proxy : cache;
     }
     return result;
   }

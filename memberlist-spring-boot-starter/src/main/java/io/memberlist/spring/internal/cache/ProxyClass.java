@@ -1,62 +1,68 @@
 package io.memberlist.spring.internal.cache;
 
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.objenesis.SpringObjenesis;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A generated proxy subclass, and how its instances get their target's field values. Fields that
- * are not final are always copied. For the final ones, there are three ways:
+ * A generated proxy subclass, and how its instances are created. A proxy forwards every method that
+ * it can, so its own fields usually stay empty. There are two exceptions:
  *
  * <ol>
- *   <li>A constructor sets them, for Spring's own caches.
- *   <li>They stay empty if no code reads them on the proxy, as for Spring's own managers.
- *   <li>Reflection copies them. Java 26 and newer warn of that or forbid it, so there it is the
- *       last resort. Where the JVM allows it without a warning, all classes use reflection.
+ *   <li>Spring's caches have final getters, whose fields their constructor sets.
+ *   <li>A class of the application may {@linkplain ProxyLimits#usesFieldsOfProxy use the proxy's
+ *       fields}. If it must be extended nonetheless, as for a bean, they are copied by reflection.
+ *       Java 26 and newer warn of that or forbid it.
  * </ol>
  */
-record ProxyClass(Class<?> type, @Nullable CacheConstructor constructor, List<Field> copied) {
+record ProxyClass(Class<?> type, List<CacheConstructor> constructors, List<Field> copied) {
 
   private static final SpringObjenesis OBJENESIS = new SpringObjenesis();
 
-  /**
-   * Chooses how to set the proxy's final fields. Returns null if that needs reflection and the JVM
-   * forbids it.
-   */
-  static @Nullable ProxyClass of(Class<?> base, Class<?> generated, FinalFieldPolicy policy) {
-    var fields = fields(base);
-    if (!policy.allowsSilently()) {
-      var nonFinal =
-          fields.stream().filter(each -> !Modifier.isFinal(each.getModifiers())).toList();
-      var constructor = CacheConstructor.of(base, generated);
-      if (constructor != null) {
-        return new ProxyClass(generated, constructor, nonFinal);
-      }
-      if (!ProxyLimits.mayReadFinalFields(base)) {
-        return new ProxyClass(generated, null, nonFinal);
-      }
-      if (!fields.stream().allMatch(policy.canSet())) {
-        return null;
-      }
+  /** Returns null if the proxy would need a copy of a field that it may not have. */
+  static @Nullable ProxyClass of(Class<?> base, Class<?> generated, Predicate<Field> mayCopy) {
+    var constructors = CacheConstructor.of(base, generated);
+    var copied =
+        constructors.isEmpty() && ProxyLimits.usesFieldsOfProxy(base)
+            ? fields(base)
+            : List.<Field>of();
+    return copied.stream().allMatch(mayCopy)
+        ? new ProxyClass(generated, constructors, copied)
+        : null;
+  }
+
+  /** Returns whether this JVM lets the starter set the field. Asking may cause its warning. */
+  static boolean canSet(Field field) {
+    try {
+      MethodHandles.lookup().unreflectSetter(field);
+      return true;
+    } catch (IllegalAccessException e) {
+      return false;
     }
-    return new ProxyClass(generated, null, fields);
   }
 
   /** Returns a proxy that has no callbacks yet. */
   Object newProxy(Object target) {
-    var constructed = constructor == null ? null : constructor.newProxy(target);
-    var proxy = constructed == null ? OBJENESIS.newInstance(type) : constructed;
+    for (var constructor : constructors) {
+      var proxy = constructor.newProxy(target);
+      if (proxy != null) {
+        return proxy;
+      }
+    }
+    var proxy = OBJENESIS.newInstance(type);
     copy(target, proxy);
     return proxy;
   }
 
   /**
-   * Copies the target's fields to the proxy. Avoids Spring's {@code setField}, so that the JVM's
-   * warning about final fields names this class rather than Spring's.
+   * Copies the target's fields to the proxy, if it needs them. Avoids Spring's {@code setField}, so
+   * that the JVM's warning about final fields names this class rather than Spring's.
    */
   void copy(Object target, Object proxy) {
     try {

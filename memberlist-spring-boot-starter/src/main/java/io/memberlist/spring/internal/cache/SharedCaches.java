@@ -304,7 +304,7 @@ public final class SharedCaches implements LocalCaches {
       var own = proxies();
       return Proxies.ofManager(manager, new ManagerCalls(this, own, beanName), own);
     }
-    return bean instanceof Cache cache ? proxies().apply(cache) : bean;
+    return bean instanceof Cache cache ? exactProxies().apply(cache) : bean;
   }
 
   /** Registers a manager, so that received evictions apply to its caches. */
@@ -339,7 +339,15 @@ public final class SharedCaches implements LocalCaches {
   }
 
   CacheProxies proxies() {
-    var own = new CacheProxies(this);
+    return watched(new CacheProxies(this, false));
+  }
+
+  /** Like {@link #proxies}, for caches that the application declares by their class. */
+  CacheProxies exactProxies() {
+    return watched(new CacheProxies(this, true));
+  }
+
+  private CacheProxies watched(CacheProxies own) {
     proxies.add(own);
     return own;
   }
@@ -370,7 +378,7 @@ public final class SharedCaches implements LocalCaches {
     var shared = name == null ? null : caches.get(name);
     return shared == null
         ? cache
-        : Proxies.of(
+        : Proxies.ofRole(
             Cache.class,
             cache,
             call ->

@@ -1,32 +1,27 @@
 package io.memberlist.spring.internal.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
-import static org.mockito.Mockito.CALLS_REAL_METHODS;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.withSettings;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
-import java.lang.reflect.Field;
+import io.memberlist.cluster.internal.eviction.Eviction;
+import io.memberlist.spring.internal.cache.Proxies.Call;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.jcache.JCacheCache;
 import org.springframework.cache.jcache.JCacheCacheManager;
-import org.springframework.cache.support.AbstractValueAdaptingCache;
 import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.cache.support.SimpleCacheManager;
@@ -34,21 +29,24 @@ import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 import org.springframework.test.util.ReflectionTestUtils;
 
-/** Passes in the policies of Java 26 and newer, so that it runs on any JDK. */
-@ExtendWith(OutputCaptureExtension.class)
+/** A proxy has its target's class where that is needed or safe, and rarely its private fields. */
 class ProxyClassTest {
 
-  private static final FinalFieldPolicy ALLOW = new FinalFieldPolicy(true, field -> true);
-  private static final FinalFieldPolicy WARN = new FinalFieldPolicy(false, field -> true);
-  private static final FinalFieldPolicy DENY = new FinalFieldPolicy(false, each -> !isFinal(each));
-  private static final FinalFieldPolicy FAIL_ON_WARNING =
-      new FinalFieldPolicy(false, field -> fail("Java would warn of " + field));
-
   static class Tenants extends CaffeineCacheManager {
-    final List<String> names = List.of("acme");
+    private final List<String> names = List.of("acme");
+
+    String first() {
+      return nameAt(0);
+    }
+
+    private String nameAt(int index) {
+      return names.get(index);
+    }
   }
 
-  static class Regions extends Tenants {}
+  static class Visible extends CaffeineCacheManager {
+    final List<String> names = List.of("acme");
+  }
 
   static class Peeking extends SimpleCacheManager {
     final boolean has(String name) {
@@ -64,12 +62,43 @@ class ProxyClassTest {
     }
   }
 
-  private static boolean isFinal(Field field) {
-    return Modifier.isFinal(field.getModifiers());
+  static class Counting extends ConcurrentMapCache {
+    private int puts;
+
+    Counting() {
+      super("prices");
+    }
+
+    @Override
+    public void put(Object key, Object value) {
+      puts++;
+      super.put(key, value);
+    }
+
+    final int puts() {
+      return puts;
+    }
   }
 
-  private static Object proxy(Object target, FinalFieldPolicy policy) {
-    return Proxies.subclass(target.getClass(), policy).orElseThrow().newProxy(target);
+  static class Declaring extends ConcurrentMapCacheManager {
+    private final Counting prices = new Counting();
+
+    @Override
+    public Counting getCache(String name) {
+      return prices;
+    }
+  }
+
+  private final List<Eviction> sent = new ArrayList<>();
+  private final SharedCaches caches = new SharedCaches(Set.of("prices"), sent::add);
+
+  @SuppressWarnings("unchecked")
+  private <T> T bean(T target) {
+    return (T) caches.intercept(target, "bean");
+  }
+
+  private static Object proxy(Object target) {
+    return Proxies.of(Object.class, target, Call::proceed);
   }
 
   @SuppressWarnings("unchecked")
@@ -100,17 +129,17 @@ class ProxyClassTest {
 
   @ParameterizedTest
   @MethodSource({"springsCaches", "springsManagers"})
-  void springsClassesAreExtendedWithoutSettingAFinalField(Object target) {
-    var subclass = Proxies.subclass(target.getClass(), FAIL_ON_WARNING).orElseThrow();
+  void springsClassesAreExtendedWithoutACopy(Object target) {
+    var proxy = proxy(target);
 
-    assertThat(subclass.copied()).noneMatch(ProxyClassTest::isFinal);
-    assertThat(subclass.newProxy(target)).isInstanceOf(target.getClass());
+    assertThat(proxy).isInstanceOf(target.getClass());
+    assertThat(ProxyClass.of(target.getClass(), proxy.getClass(), field -> false)).isNotNull();
   }
 
   @ParameterizedTest
   @MethodSource("springsCaches")
   void theGettersOfSpringsCachesAnswerAsOnTheTarget(Cache target) {
-    var proxy = proxy(target, DENY);
+    var proxy = proxy(target);
 
     assertThat(target.getClass().getMethods())
         .filteredOn(method -> method.getDeclaringClass() != Object.class)
@@ -133,64 +162,49 @@ class ProxyClassTest {
     }
   }
 
-  /** The proxy of an application's final cache extends this class instead. */
   @Test
-  @Tag("boot")
-  void aProxyOfSpringsBaseClassStillAllowsNullValues() {
-    var target =
-        mock(
-            AbstractValueAdaptingCache.class,
-            withSettings().useConstructor(true).defaultAnswer(CALLS_REAL_METHODS));
+  void anOrdinaryManagerOfTheApplicationIsExtendedWithoutACopy() {
+    var proxy = bean(new Tenants());
 
-    var subclass = Proxies.subclass(AbstractValueAdaptingCache.class, FAIL_ON_WARNING);
-
-    var proxy = (AbstractValueAdaptingCache) subclass.orElseThrow().newProxy(target);
-    assertThat(proxy.isAllowNullValues()).isTrue();
+    assertThat(proxy.first()).isEqualTo("acme");
+    assertThat(ReflectionTestUtils.getField(proxy, "names")).isNull();
   }
 
   @Test
-  void anApplicationsClassThatCanReadFinalFieldsGetsTheirCopy() {
+  void aBeanThatUsesTheFieldsOfItsProxyGetsTheirCopy() {
     var peeking = new Peeking();
     peeking.setCaches(List.of(new ConcurrentMapCache("prices")));
     peeking.initializeCaches();
 
-    assertThat(((Peeking) proxy(peeking, WARN)).has("prices")).isTrue();
-    assertThat(((Tenants) proxy(new Tenants(), WARN)).names).containsExactly("acme");
-    assertThat(new Reported.Report((Reported) proxy(new Reported(), WARN)).has("any")).isFalse();
+    assertThat(bean(peeking).has("prices")).isTrue();
+    assertThat(bean(new Visible()).names).containsExactly("acme");
+    assertThat(new Reported.Report(bean(new Reported())).has("any")).isFalse();
   }
 
   @Test
-  void whereTheCopyIsForbiddenTheParentIsExtendedWithOneWarning(CapturedOutput log) {
-    for (int i = 0; i < 2; i++) {
-      assertThat(proxy(new Regions(), DENY))
-          .isInstanceOf(CaffeineCacheManager.class)
-          .isNotInstanceOf(Tenants.class);
-    }
+  void aCacheWhoseFinalMethodWouldBeWrongIsHandedOutAsSpringsClass() {
+    var own = new Counting();
+    var manager = new SimpleCacheManager();
+    manager.setCaches(List.of(own));
+    manager.initializeCaches();
 
-    assertThat(log.getAll().lines().filter(line -> line.contains("forbids")))
-        .singleElement()
-        .asString()
-        .contains("WARN", Regions.class.getName(), "--enable-final-field-mutation=ALL-UNNAMED");
+    var proxy = bean(manager).getCache("prices");
+    proxy.put("tea", null);
+    proxy.evict("rum");
+
+    assertThat(proxy).isInstanceOf(ConcurrentMapCache.class).isNotInstanceOf(Counting.class);
+    assertThat(((ConcurrentMapCache) proxy).isAllowNullValues()).isTrue();
+    assertThat(proxy.getNativeCache()).isSameAs(own.getNativeCache());
+    assertThat(own.puts()).isOne();
+    assertThat(sent).hasSize(1);
   }
 
   @Test
-  void whereTheCopyIsAllowedReflectionFindsTheFieldsOfSpringsManagers() {
-    var target = new CaffeineCacheManager();
+  void aCacheThatIsDeclaredByItsClassStaysShared() {
+    bean(new Counting()).evict("tea");
+    bean(new Declaring()).getCache("prices").evict("tea");
+    ((CacheManager) bean(new Declaring())).getCache("prices").evict("tea");
 
-    assertThat(ReflectionTestUtils.getField(proxy(target, ALLOW), "cacheMap"))
-        .isSameAs(ReflectionTestUtils.getField(target, "cacheMap"));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "-Xmx1g, false",
-    "--enable-final-field-mutation=ALL-UNNAMED --illegal-final-field-mutation=deny, true",
-    "'--enable-final-field-mutation=other,ALL-UNNAMED', true",
-    "--enable-final-field-mutation=other, false",
-    "--illegal-final-field-mutation=allow, true",
-    "--illegal-final-field-mutation=allow --illegal-final-field-mutation=deny, false"
-  })
-  void theOptionsOfJavaAllowTheCopy(String options, boolean allowed) {
-    assertThat(FinalFieldPolicy.isAllowedBy(List.of(options.split(" ")))).isEqualTo(allowed);
+    assertThat(sent).hasSize(3);
   }
 }

@@ -1,7 +1,6 @@
 package io.memberlist.spring.internal.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 import static org.mockito.Mockito.mock;
 
 import org.junit.jupiter.api.Tag;
@@ -10,21 +9,17 @@ import org.springframework.data.redis.cache.RedisCache;
 import org.springframework.data.redis.cache.RedisCacheManager;
 import org.springframework.data.redis.cache.RedisCacheWriter;
 
-/**
- * Redis's cache and its manager get proxies without a warning of Java 26 and newer. Passes in the
- * policy of those versions, so that it runs on any JDK.
- */
+/** Redis's cache and its manager get proxies without a copy of their fields. */
 @Tag("boot")
 class RedisProxyTest {
-
-  private static final FinalFieldPolicy FAIL_ON_WARNING =
-      new FinalFieldPolicy(false, field -> fail("Java would warn of " + field));
 
   private final RedisCacheManager manager =
       RedisCacheManager.builder(mock(RedisCacheWriter.class)).build();
 
   private static Object proxy(Object target) {
-    return Proxies.subclass(target.getClass(), FAIL_ON_WARNING).orElseThrow().newProxy(target);
+    var proxy = Proxies.of(Object.class, target, Proxies.Call::proceed);
+    assertThat(ProxyClass.of(target.getClass(), proxy.getClass(), field -> false)).isNotNull();
+    return proxy;
   }
 
   /** That getter is final, so it runs on the proxy and reads a field that the constructor sets. */
