@@ -11,6 +11,7 @@ import io.memberlist.spring.event.NodeFailedEvent;
 import io.memberlist.spring.event.NodeJoinedEvent;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -319,6 +320,25 @@ class DirectCallsTest {
     public void send() {
       ran.add("report");
     }
+  }
+
+  @Tag("long")
+  @Test
+  void workOfRunOnceRunsAlthoughTheCoordinatorHasNoJobs() {
+    bare("web")
+        .run(
+            web ->
+                bare("worker")
+                    .withPropertyValues(joining(web))
+                    .run(
+                        worker -> {
+                          var coordinator = worker.getBean(MemberlistCoordinator.class);
+
+                          coordinator.runOnce("export", Instant.now(), () -> ran.add("worker"));
+
+                          await().atMost(LONG).until(() -> ran.equals(List.of("worker")));
+                          assertThat(coordinator.current()).contains("web");
+                        }));
   }
 
   @Tag("long")
