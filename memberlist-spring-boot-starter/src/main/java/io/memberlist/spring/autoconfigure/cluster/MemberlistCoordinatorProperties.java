@@ -32,8 +32,8 @@ public class MemberlistCoordinatorProperties implements CheckedProperties {
   private Duration maxLateness = Duration.ofMinutes(10);
 
   /**
-   * How long after startup an instance holds back its scheduled jobs while its seeds point to other
-   * members but it has reached none of them; 0 disables the wait.
+   * How long after startup an instance takes no job and does not become the coordinator while its
+   * seeds may point to other members but it has reached none of them; 0 disables the wait.
    */
   private Duration joinWait = Duration.ofMinutes(1);
 
