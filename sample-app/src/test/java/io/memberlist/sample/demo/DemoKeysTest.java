@@ -63,6 +63,20 @@ class DemoKeysTest {
   }
 
   @Test
+  void aNodeThatHasStartedBeyondTheCutIsNotLockedOut() {
+    sample.command("POST", "/demo/nodes/demo-3/leave", "{}");
+    await().atMost(LONG).until(() -> sample.memberlist().numMembers() == 3);
+    sample.command(
+        "PUT", "/demo/cut", "{\"groups\":[[\"own\",\"demo-1\",\"demo-2\"],[\"demo-3\"]]}");
+    sample.command("POST", "/demo/nodes/demo-3/start", "{}");
+
+    assertThat(rotate(NEW)).startsWith("409 ").contains("demo-3");
+
+    sample.command("DELETE", "/demo/cut", "{}");
+    await().atMost(LONG).until(() -> sample.memberlist().numMembers() == 4);
+  }
+
+  @Test
   void theLogSaysThatThereAreControlsAndForWhom(CapturedOutput output) {
     assertThat(output).contains("Demo controls enabled, listening on loopback only");
   }
