@@ -3,8 +3,12 @@ import { html, nothing } from '../lib/lit-html/lit-html.js';
 import { repeat } from '../lib/lit-html/directives/repeat.js';
 import { safe } from '../icons.js';
 
-/** Calls the actuator's endpoint, whose protection therefore applies. */
-async function dismiss(name, state, ui) {
+/**
+ * Calls the actuator's endpoint, whose protection therefore applies. The second click of a double click is ignored,
+ * because the next member's button may have moved under the pointer.
+ */
+async function dismiss(event, name, state, ui) {
+  if (event.detail > 1) return;
   let why = null;
   try {
     const answer = await fetch(`${state.hello.operations}/members?${new URLSearchParams({ name })}`, { method: 'DELETE', redirect: 'manual' });
@@ -29,6 +33,6 @@ export function dismissal(state, ui) {
   }
   const refusal = names.includes(ui.refusal?.name) ? ui.refusal : null;
   return html`<div id="dismiss"><span class="soft">Gone for good? Then all instances can stop waiting:</span>
-    ${repeat(names.slice(0, ui.rows), (name) => name, (name) => html`<button type="button" @click=${() => dismiss(name, state, ui)}>Dismiss ${safe(name)}</button>`)}
+    ${repeat(names.slice(0, ui.rows), (name) => name, (name) => html`<button type="button" @click=${(e) => dismiss(e, name, state, ui)}>Dismiss ${safe(name)}</button>`)}
     <p role="status">${refusal ? html`The endpoint has not dismissed it (${safe(refusal.why)}). Send ${request(refusal.name, state)} yourself.` : nothing}</p></div>`;
 }
