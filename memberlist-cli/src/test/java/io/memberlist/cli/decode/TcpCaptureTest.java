@@ -7,11 +7,13 @@ import static io.memberlist.cli.decode.CaptureBuilder.SYN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.cli.Cli;
+import io.memberlist.cli.Main;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +65,37 @@ class TcpCaptureTest {
     return new CaptureBuilder()
         .tcp(CLIENT, SERVER, sequence, SYN, "")
         .tcp(SERVER, CLIENT, 500, SYN | ACK, "");
+  }
+
+  @Test
+  @Tag("long")
+  void aCaptureMayHoldMoreThanTheHeap() throws Exception {
+    var message = "0881aa557365724d73674c656ecdea60" + "61".repeat(60_000); // a user message
+    var capture = new CaptureBuilder();
+    for (int port = CLIENT; port < CLIENT + 600; port++) {
+      capture.tcp(port, SERVER, 0, SYN, "").tcp(port, SERVER, 1, ACK | FIN, message);
+    }
+    var file = Files.write(directory.resolve("long.pcap"), capture.pcap()).toString();
+    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    var classPath = System.getProperty("java.class.path");
+
+    var process =
+        new ProcessBuilder(
+                java,
+                "-Xmx24m",
+                "-cp",
+                classPath,
+                Main.class.getName(),
+                "decode",
+                "--json",
+                "--pcap",
+                file)
+            .redirectErrorStream(true)
+            .start();
+
+    try (var output = process.inputReader()) {
+      assertThat(output.lines().filter(line -> line.contains("UserMsgLen")).count()).isEqualTo(600);
+    }
   }
 
   private static void assertAck(List<Map<String, Object>> found) {
