@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Repeats one run of {@link CampaignCommand} from its seed. */
@@ -52,6 +53,9 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (nodes < 2) {
+      throw new ParameterException(spec.commandLine(), "--nodes must be at least 2");
+    }
     var out = spec.commandLine().getOut();
     try {
       var result = run();
