@@ -123,7 +123,10 @@ public record AddressChoice(MachineAddress address, String reason, boolean fallb
         .toList();
   }
 
-  /** Returns whether the address is in a special-purpose block of RFC 6890. */
+  /**
+   * Returns whether the address is in a special-purpose block of RFC 6890 or, as in Go, anywhere in
+   * {@code 2001::/16}.
+   */
   public static boolean isPrivate(byte[] ip) {
     return PRIVATE.contains(ip);
   }

@@ -17,8 +17,8 @@ import org.msgpack.core.buffer.ArrayBufferInput;
 import org.msgpack.value.ValueType;
 
 /**
- * Reads msgpack from an array or a stream, accepting exactly what Go's memberlist accepts. Not
- * thread-safe.
+ * Reads msgpack from an array or a stream, accepting what Go's memberlist accepts and a little
+ * more, such as a map in place of a name. Not thread-safe.
  *
  * <p>The class wraps msgpack-core's unpacker with the guards that untrusted input needs: nesting is
  * limited, and an announced length never sizes an allocation before the bytes have arrived.
