@@ -18,6 +18,9 @@ import java.util.TreeMap;
  * Counts the living members that are declared dead, including paused and unreachable ones. A member
  * counts once per fault, however many nodes declare or report its death, under the rule that gave
  * the first verdict.
+ *
+ * <p>Only a death whose rule is logged is seen, so campaigns say little about false deaths. The
+ * scenario tests cover those.
  */
 final class FalseDeaths implements NodeObserver {
 

@@ -15,6 +15,8 @@ final class Middleboxes {
   private final FalseDeaths falseDeaths;
   private final SimRandom random;
   private final boolean used;
+  private final TimedFaults firewalls;
+  private final TimedFaults stoppedProxies;
   private boolean over;
 
   Middleboxes(SimCluster cluster, FalseDeaths falseDeaths, SimRandom random) {
@@ -22,6 +24,8 @@ final class Middleboxes {
     this.falseDeaths = falseDeaths;
     this.random = random;
     used = random.nextBoolean();
+    firewalls = new TimedFaults(cluster.clock(), cluster.network()::removeFirewalls);
+    stoppedProxies = new TimedFaults(cluster.clock(), this::startProxies);
   }
 
   /** Whether this campaign has them. They can split a cluster as a partition does. */
@@ -38,7 +42,8 @@ final class Middleboxes {
   /** Removes the firewalls and proxies, and adds no more. */
   void end() {
     over = true;
-    cluster.network().removeFirewalls();
+    firewalls.end();
+    stoppedProxies.end();
     cluster.nodes().forEach(node -> cluster.network().proxy(node.number(), Proxy.NONE));
   }
 
@@ -64,13 +69,19 @@ final class Middleboxes {
   private void addFirewall(int node) {
     var rule = Firewall.values()[random.nextInt(Firewall.values().length)];
     var scope = FirewallScope.values()[random.nextInt(FirewallScope.values().length)];
-    scope.apply(cluster, node, rule);
-    cluster.clock().after(duration(), cluster.network()::removeFirewalls);
+    firewalls.add(() -> scope.apply(cluster, node, rule), duration());
   }
 
   private void restartProxy(int node) {
-    cluster.network().proxy(node, Proxy.DOWN);
-    cluster.clock().after(duration(), () -> cluster.network().proxy(node, Proxy.UP));
+    stoppedProxies.add(() -> cluster.network().proxy(node, Proxy.DOWN), duration());
+  }
+
+  private void startProxies() {
+    for (int node = 0; node < cluster.size(); node++) {
+      if (cluster.network().proxy(node) == Proxy.DOWN) {
+        cluster.network().proxy(node, Proxy.UP);
+      }
+    }
   }
 
   private Duration duration() {

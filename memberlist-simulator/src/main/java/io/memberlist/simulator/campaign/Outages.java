@@ -17,6 +17,8 @@ final class Outages {
   private final CampaignPlan plan;
   private final Coverage coverage;
   private final SimRandom random;
+  private final TimedFaults cuts;
+  private final TimedFaults badLinks;
   private boolean split;
 
   Outages(SimCluster cluster, CampaignPlan plan, Coverage coverage, SimRandom random) {
@@ -24,12 +26,14 @@ final class Outages {
     this.plan = plan;
     this.coverage = coverage;
     this.random = random;
+    cuts = new TimedFaults(cluster.clock(), cluster.network()::heal);
+    badLinks = new TimedFaults(cluster.clock(), cluster.network()::resetLinks);
   }
 
   /** Repairs the network. Stalled processes resume on their schedule. */
   void end() {
-    cluster.network().heal();
-    cluster.network().resetLinks();
+    cuts.end();
+    badLinks.end();
     cluster.network().conditions(LinkConditions.DEFAULT);
   }
 
@@ -43,10 +47,14 @@ final class Outages {
   }
 
   void badLinks() {
+    var links = new ArrayList<Runnable>();
     for (int i = random.nextInt(cluster.size()); i >= 0; i--) {
-      cluster.network().link(randomNode(), randomNode(), conditions(0.9));
+      int from = randomNode();
+      int to = randomNode();
+      var conditions = conditions(0.9);
+      links.add(() -> cluster.network().link(from, to, conditions));
     }
-    cluster.clock().after(duration(), cluster.network()::resetLinks);
+    badLinks.add(() -> links.forEach(Runnable::run), duration());
   }
 
   private LinkConditions conditions(double worstLoss) {
@@ -75,38 +83,30 @@ final class Outages {
     for (int i = 0; i < cluster.size(); i++) {
       (random.nextBoolean() ? one : other).add(i);
     }
-    for (int a : one) {
-      for (int b : other) {
-        cut(a, b);
-        cut(b, a);
-      }
-    }
-    cutFor(duration());
+    cut(() -> cluster.network().partition(one, other));
   }
 
   void isolation() {
-    cluster.network().isolate(randomNode());
-    cutFor(duration());
+    int node = randomNode();
+    cut(() -> cluster.network().isolate(node));
   }
 
   void oneWay() {
     int to = randomNode();
+    var senders = new ArrayList<Integer>();
     for (int from = 0; from < cluster.size(); from++) {
       if (from != to && random.chance(0.7)) {
-        cut(from, to);
+        senders.add(from);
       }
     }
-    cutFor(duration());
+    cut(() -> senders.forEach(from -> cluster.network().cut(from, to)));
   }
 
-  private void cut(int from, int to) {
-    cluster.network().cut(from, to);
-  }
-
-  private void cutFor(Duration time) {
+  private void cut(Runnable links) {
+    var time = duration();
     coverage.count(Met.PARTITION);
     split |= time.compareTo(plan.selfHealingLimit()) > 0;
-    cluster.clock().after(time, cluster.network()::heal);
+    cuts.add(links, time);
   }
 
   void pause() {
