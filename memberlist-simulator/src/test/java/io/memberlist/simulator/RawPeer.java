@@ -106,6 +106,11 @@ public final class RawPeer implements NetworkEndpoint {
   }
 
   @Override
+  public int lives() {
+    return 1;
+  }
+
+  @Override
   public Reach reach() {
     return reach;
   }

@@ -162,7 +162,8 @@ public final class VirtualCluster implements Cluster {
   }
 
   /**
-   * Sets the fraction of packets lost between all nodes. Streams are less affected.
+   * Sets the fraction of packets lost between all nodes. A stream sends a lost packet again after
+   * the timeouts of TCP, so it slows down and may time out.
    *
    * @param share 0 to 1
    */

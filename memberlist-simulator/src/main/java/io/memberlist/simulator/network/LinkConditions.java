@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param minDelayNanos the shortest one-way delay; delays are uniform, so packets may overtake each
  *     other
  * @param maxDelayNanos the longest one-way delay
- * @param loss the probability that a packet is lost; a connect fails after three losses in a row
+ * @param loss the probability that a packet is lost; a stream sends it again after a timeout
  * @param duplication the probability that a packet arrives twice
  * @param reordering the probability that a packet is late by up to ten times the longest delay
  * @param corruption the probability that a packet has a bit flipped or is truncated

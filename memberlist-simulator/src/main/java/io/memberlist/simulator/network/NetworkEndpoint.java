@@ -20,6 +20,9 @@ public interface NetworkEndpoint {
   /** Returns how the endpoint currently responds to a connect. */
   Reach reach();
 
+  /** Returns how often a process has been started here. */
+  int lives();
+
   /** Receives a packet. The endpoint may keep the array. */
   void onPacket(byte[] packet, NodeAddress source);
 

@@ -230,6 +230,11 @@ public final class SimNetwork {
     return distanceNanos(from, to) + delay(linkConditions(from, to));
   }
 
+  long meanDelay(int from, int to) {
+    var link = linkConditions(from, to);
+    return distanceNanos(from, to) + (link.minDelayNanos() + link.maxDelayNanos()) / 2;
+  }
+
   private long distanceNanos(int from, int to) {
     return distanceNanos.isEmpty() ? 0 : distanceNanos.getOrDefault(key(from, to), 0L);
   }

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A virtual TCP connection that carries one request and at most one response. Connecting takes
- * three one-way trips, and each direction of data takes one more. As on a real network, a cut shows
- * only as silence until the deadline. With {@link KeepAlive}, a further instance continues the
- * connection, after a handshake of two trips.
+ * three one-way trips, and each direction of data takes one more. Lost packets add the waits of a
+ * {@link Transfer}. As on a real network, a cut shows only as silence until the deadline. With
+ * {@link KeepAlive}, a further instance continues the connection, after a handshake of two trips.
  *
  * @hidden
  */
@@ -53,9 +53,13 @@ public final class SimStream {
   void dial(long connectDeadline) {
     deadline(connectDeadline);
     var target = peer;
-    if (target == null || isConnectLost(target)) {
-      return;
+    if (target != null && !isConnectLost(target)) {
+      Runnable synAck = () -> transfer(target, from, () -> answerSyn(target)).sendSyn();
+      transfer(from, target, synAck).sendSyn();
     }
+  }
+
+  private void answerSyn(NetworkEndpoint target) {
     long refusedAt = afterTrips(target, 2);
     long arrival = refusedAt + network.delay(from.number(), target.number());
     var link = network.linkConditions(from.number(), target.number());
@@ -88,14 +92,7 @@ public final class SimStream {
     return !network.streamsPass(from.number(), target.number())
         || network
             .random()
-            .chance(network.linkConditions(from.number(), target.number()).streamLoss())
-        || lostThrice(from.number(), target.number())
-        || lostThrice(target.number(), from.number());
-  }
-
-  private boolean lostThrice(int one, int other) {
-    double loss = network.linkConditions(one, other).loss();
-    return network.random().chance(loss * loss * loss);
+            .chance(network.linkConditions(from.number(), target.number()).streamLoss());
   }
 
   private long afterTrips(NetworkEndpoint target, int trips) {
@@ -178,7 +175,7 @@ public final class SimStream {
     var target = peer;
     var acceptor = waiting;
     if (target != null && acceptor != null && !isConnectLost(target)) {
-      transmit(from.number(), target.number(), () -> next.handshake(target, acceptor));
+      next.transmit(from, target, 1, () -> next.handshake(target, acceptor));
     }
   }
 
@@ -189,7 +186,7 @@ public final class SimStream {
     if (acceptor.exited.getAsBoolean() || network.clock().now() >= acceptor.until) {
       reset(target);
     } else {
-      acceptor.process.execute(() -> transmit(target.number(), from.number(), this::connect));
+      acceptor.process.execute(() -> transmit(target, from, 1, this::connect));
     }
   }
 
@@ -202,7 +199,7 @@ public final class SimStream {
   void ended(NetworkEndpoint exited) {
     var answer = keptOpenResponse;
     if (exited == peer && answer != null) {
-      transmit(exited.number(), from.number(), () -> deliverResponse(answer));
+      transmit(exited, from, 0, () -> deliverResponse(answer));
     }
   }
 
@@ -216,13 +213,27 @@ public final class SimStream {
         .observer()
         .streamWritten(network.clock().now(), from.number(), target.number(), request);
     var received = maybeTruncate(from.number(), target.number(), request);
-    Runnable sent = () -> transmit(from.number(), target.number(), () -> request(target, received));
+    Runnable sent = () -> sendRequest(target, received);
     var uplink = network.uplink(from.number());
     if (uplink == null) {
       sent.run();
     } else {
       uplink.stream(request.length, sent);
     }
+  }
+
+  /** A process that has started while the request was retransmitted does not know the stream. */
+  private void sendRequest(NetworkEndpoint target, byte[] request) {
+    int life = target.lives();
+    Runnable passed =
+        () -> {
+          if (target.lives() == life) {
+            travel(from, target, () -> request(target, request));
+          } else {
+            reset(target);
+          }
+        };
+    transfer(from, target, passed).sendData(request.length);
   }
 
   private void request(NetworkEndpoint target, byte[] request) {
@@ -246,7 +257,7 @@ public final class SimStream {
 
   private void reset(NetworkEndpoint target) {
     if (target.reach() != Reach.SILENT) {
-      transmit(target.number(), from.number(), () -> fail(StreamFailure.RESET));
+      transmit(target, from, 0, () -> fail(StreamFailure.RESET));
     }
   }
 
@@ -258,14 +269,21 @@ public final class SimStream {
     }
     network.observer().streamWritten(network.clock().now(), target.number(), from.number(), answer);
     var received = maybeTruncate(target.number(), from.number(), answer);
-    transmit(target.number(), from.number(), () -> onResponse(received));
+    int life = target.lives();
+    Runnable passed =
+        () -> {
+          // The FIN of a process that has exited meanwhile follows its response.
+          keepOpen &= target.lives() == life && target.reach() != Reach.REFUSING;
+          travel(target, from, () -> onResponse(received));
+        };
+    transfer(target, from, passed).sendData(received.length);
   }
 
   /** Closes the accepting side without a response. */
   public void close() {
     var target = peer;
     if (target != null) {
-      transmit(target.number(), from.number(), () -> onResponse(new byte[0]));
+      transmit(target, from, 0, () -> onResponse(new byte[0]));
     }
   }
 
@@ -275,7 +293,24 @@ public final class SimStream {
     closed = true;
   }
 
-  private void transmit(int one, int other, Runnable arrival) {
+  private void transmit(
+      NetworkEndpoint sender, NetworkEndpoint receiver, int bytes, Runnable arrival) {
+    transfer(sender, receiver, () -> travel(sender, receiver, arrival)).sendData(bytes);
+  }
+
+  /** Retransmissions end at the deadline, when neither side waits any more, or with the machine. */
+  private Transfer transfer(NetworkEndpoint sender, NetworkEndpoint receiver, Runnable passed) {
+    return new Transfer(
+        network,
+        sender.number(),
+        receiver.number(),
+        () -> network.clock().now() < deadline && sender.reach() != Reach.SILENT,
+        passed);
+  }
+
+  private void travel(NetworkEndpoint sender, NetworkEndpoint receiver, Runnable arrival) {
+    int one = sender.number();
+    int other = receiver.number();
     long at = network.clock().now() + network.delay(one, other);
     network
         .clock()

@@ -148,7 +148,7 @@ public final class SimNode implements NetworkEndpoint {
     return gate.stopped();
   }
 
-  /** Returns how many times the node has been started. */
+  @Override
   public int lives() {
     return lives;
   }

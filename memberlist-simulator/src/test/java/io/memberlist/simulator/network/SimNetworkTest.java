@@ -7,11 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.simulator.time.SimClock;
 import io.memberlist.simulator.time.SimRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SimNetworkTest {
 
@@ -29,6 +33,7 @@ class SimNetworkTest {
     private final int number;
     private final List<byte[]> packets = new ArrayList<>();
     private Reach reach = Reach.LISTENING;
+    private int lives = 1;
 
     private Host(int number) {
       this.number = number;
@@ -50,6 +55,11 @@ class SimNetworkTest {
     }
 
     @Override
+    public int lives() {
+      return lives;
+    }
+
+    @Override
     public void onPacket(byte[] packet, NodeAddress source) {
       packets.add(packet);
     }
@@ -63,11 +73,12 @@ class SimNetworkTest {
   private final class Caller implements StreamCaller {
     private String ended = "";
     private long at;
+    private byte[] request = {1, 2, 3};
 
     @Override
     public void connected(SimStream stream) {
       stream.deadline(clock.now() + ofSeconds(5).toNanos());
-      stream.write(new byte[] {1, 2, 3});
+      stream.write(request);
     }
 
     @Override
@@ -166,6 +177,68 @@ class SimNetworkTest {
 
     assertThat(caller.ended).isEqualTo("answered 3");
     assertThat(caller.at).isBetween(1_000_000L, 3_000_000L);
+  }
+
+  @Test
+  void aLostSynIsSentAgainAfterASecond() {
+    network.conditions(LinkConditions.DEFAULT.withLoss(1));
+    var caller = dial();
+    network.conditions(LinkConditions.DEFAULT);
+    clock.run(ofSeconds(10));
+
+    assertThat(caller.ended).isEqualTo("answered 3");
+    assertThat(caller.at).isBetween(ofMillis(1001).toNanos(), ofMillis(1003).toNanos());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 200", "300, 600", "700, 1400", "2900, 3000"})
+  void lostDataIsSentAgainAfterTimeoutsThatDouble(long lossMillis, long answeredMillis) {
+    var caller = dialAndLoseTheRequestFor(ofMillis(lossMillis));
+    clock.run(ofSeconds(10));
+
+    assertThat(caller.ended).isEqualTo("answered 3");
+    assertThat(caller.at / 1_000_000).isBetween(answeredMillis, answeredMillis + 20);
+  }
+
+  @Test
+  void aStreamWhoseDataStaysLostTimesOut() {
+    var caller = dialAndLoseTheRequestFor(ofSeconds(4));
+    clock.run(ofSeconds(10));
+
+    assertThat(caller.ended).isEqualTo("TIMED_OUT");
+  }
+
+  @Test
+  void aRestartedProcessResetsARetransmittedRequest() {
+    var caller = dialAndLoseTheRequestFor(ofMillis(100));
+    b.lives++;
+    clock.run(ofSeconds(10));
+
+    assertThat(caller.ended).isEqualTo("RESET");
+  }
+
+  private Caller dialAndLoseTheRequestFor(Duration time) {
+    var caller = dial();
+    network.conditions(LinkConditions.DEFAULT.withLoss(1));
+    clock.run(time);
+    network.conditions(LinkConditions.DEFAULT);
+    return caller;
+  }
+
+  @Test
+  void aLongMessageSuffersMoreFromLossThanAShortOne() {
+    network.conditions(LinkConditions.DEFAULT.withLoss(0.3));
+
+    assertThat(answeredOf1000(100)).isBetween(750L, 900L);
+    assertThat(answeredOf1000(100_000)).isLessThan(100);
+  }
+
+  private long answeredOf1000(int bytes) {
+    var callers = Stream.generate(this::dial).limit(1000).toList();
+    var request = new byte[bytes];
+    callers.forEach(caller -> caller.request = request);
+    clock.run(ofSeconds(10));
+    return callers.stream().filter(caller -> caller.ended.startsWith("answered")).count();
   }
 
   @Test

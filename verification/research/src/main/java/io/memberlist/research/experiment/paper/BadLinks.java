@@ -55,12 +55,7 @@ final class BadLinks implements Experiment {
   private static final String OFF = "off";
   private static final Duration HALF_CYCLE = Duration.ofSeconds(20);
 
-  /**
-   * A link that loses 80 % of packets and 97 % of connections. The stream loss is below 0.97
-   * because three lost packets in a row also fail a connection.
-   */
-  private static final LinkConditions LOSSY =
-      LinkConditions.DEFAULT.withLoss(0.8).withStreamLoss(1 - 0.03 / (1 - 0.8 * 0.8 * 0.8));
+  private static final LinkConditions LOSSY = LinkConditions.DEFAULT.withLoss(0.8);
 
   private static final Map<Double, String> P_SUSP_EXPECTED =
       Map.of(
@@ -236,12 +231,12 @@ final class BadLinks implements Experiment {
       List<SimNode> disturbed,
       boolean outgoing) {
     views.run(Duration.ofSeconds(90));
-    var streams = LinkConditions.DEFAULT.withStreamLoss(LOSSY.streamLoss());
     for (var node : disturbed) {
       for (var other : cluster.nodes()) {
         if (other != node) {
-          cluster.network().link(node.number(), other.number(), outgoing ? LOSSY : streams);
-          cluster.network().link(other.number(), node.number(), outgoing ? streams : LOSSY);
+          var from = outgoing ? node : other;
+          var to = outgoing ? other : node;
+          cluster.network().link(from.number(), to.number(), LOSSY);
         }
       }
     }
