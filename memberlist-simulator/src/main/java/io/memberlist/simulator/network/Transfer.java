@@ -79,15 +79,14 @@ final class Transfer {
     boolean lastArrived = false;
     for (int i = 0; i < sent; i++) {
       lastArrived = !network.random().chance(loss);
-      if (lastArrived) {
-        arrived++;
+      if (lastArrived && ++arrived % 2 == 1) { // The receiver acknowledges segments in pairs.
         acknowledged |= !network.random().chance(ackLoss);
       }
     }
     segmentsLeft -= arrived;
-    window = arrived == sent ? window + 1 : Math.max(2, window / 2);
-    if (acknowledged) {
-      timeout = baseTimeout;
+    window = arrived == sent ? window + 1 : Math.max(1, window / 2);
+    if (acknowledged && arrived == sent && sent > 1) {
+      timeout = baseTimeout; // Karn's algorithm: a retransmission alone does not end the backoff.
     }
     return acknowledged && (lastArrived || !hasTail);
   }

@@ -51,7 +51,7 @@ class ChannelFaultsTest {
     Collections.sort(times);
 
     assertThat(times.get(5)).isLessThan(ofMillis(500));
-    assertThat(cluster.deliver(10_000, 100)).isLessThan(ofSeconds(5));
+    assertThat(cluster.deliver(10_000, 100)).isLessThan(ofSeconds(10));
   }
 
   @ParameterizedTest

@@ -230,7 +230,7 @@ class SimNetworkTest {
     network.conditions(LinkConditions.DEFAULT.withLoss(0.3));
 
     assertThat(answeredOf1000(100)).isBetween(750L, 900L);
-    assertThat(answeredOf1000(100_000)).isLessThan(100);
+    assertThat(answeredOf1000(100_000)).isLessThan(50);
   }
 
   private long answeredOf1000(int bytes) {
