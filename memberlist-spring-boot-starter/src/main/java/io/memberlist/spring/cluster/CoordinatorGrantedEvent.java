@@ -7,7 +7,8 @@ import org.springframework.context.ApplicationEvent;
 public final class CoordinatorGrantedEvent extends ApplicationEvent {
   private static final long serialVersionUID = 1L;
 
-  CoordinatorGrantedEvent(MemberlistCoordinator source) {
+  /** Creates the event of a coordinator. */
+  public CoordinatorGrantedEvent(MemberlistCoordinator source) {
     super(source);
   }
 

@@ -7,7 +7,8 @@ import org.springframework.context.ApplicationEvent;
 public final class CoordinatorRevokedEvent extends ApplicationEvent {
   private static final long serialVersionUID = 1L;
 
-  CoordinatorRevokedEvent(MemberlistCoordinator source) {
+  /** Creates the event of a coordinator. */
+  public CoordinatorRevokedEvent(MemberlistCoordinator source) {
     super(source);
   }
 

@@ -2,7 +2,7 @@ package io.memberlist.spring.discovery;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.memberlist.Memberlist;
-import io.memberlist.spring.autoconfigure.NodeTags;
+import io.memberlist.spring.autoconfigure.AnnouncedTags;
 import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import java.net.URI;
 import java.util.Map;
@@ -15,7 +15,7 @@ import org.springframework.cloud.client.serviceregistry.Registration;
 public final class MemberlistRegistration implements Registration, AopInfrastructureBean {
 
   @JsonIgnore private final Memberlist memberlist; // JSON would expose the encryption key
-  @JsonIgnore private final NodeTags tags;
+  @JsonIgnore private final AnnouncedTags tags;
 
   /**
    * Creates a registration for the local instance.
@@ -23,7 +23,7 @@ public final class MemberlistRegistration implements Registration, AopInfrastruc
    * @param memberlist the node
    * @param tags the tags that the node announces
    */
-  public MemberlistRegistration(Memberlist memberlist, NodeTags tags) {
+  public MemberlistRegistration(Memberlist memberlist, AnnouncedTags tags) {
     this.memberlist = memberlist;
     this.tags = tags;
   }

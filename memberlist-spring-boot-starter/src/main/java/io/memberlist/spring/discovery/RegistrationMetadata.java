@@ -1,5 +1,6 @@
 package io.memberlist.spring.discovery;
 
+import io.memberlist.spring.autoconfigure.AnnouncedTags;
 import io.memberlist.spring.autoconfigure.NodeTags;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
@@ -15,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class RegistrationMetadata extends AbstractMap<String, String> {
 
-  private final NodeTags tags;
+  private final AnnouncedTags tags;
   private final Runnable announce;
 
-  RegistrationMetadata(NodeTags tags, Runnable announce) {
+  RegistrationMetadata(AnnouncedTags tags, Runnable announce) {
     this.tags = tags;
     this.announce = announce;
   }

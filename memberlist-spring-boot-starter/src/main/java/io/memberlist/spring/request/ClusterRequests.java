@@ -3,9 +3,7 @@ package io.memberlist.spring.request;
 import io.memberlist.Node;
 import io.memberlist.cluster.request.Answer;
 import io.memberlist.cluster.request.Answers;
-import io.memberlist.spring.internal.request.NodeRequests;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -19,25 +17,16 @@ import java.util.concurrent.CompletableFuture;
  * java.util.concurrent.RejectedExecutionException} if too many requests are pending, and an {@link
  * IllegalStateException} if the node is not running.
  */
-public final class ClusterRequests {
+public abstract class ClusterRequests {
 
-  private final NodeRequests node;
-  private final Duration timeout;
-
-  ClusterRequests(NodeRequests node, Duration timeout) {
-    this.node = node;
-    this.timeout = timeout;
-  }
+  /** The starter provides the bean. */
+  protected ClusterRequests() {}
 
   /** Returns a copy with a different timeout, which must be positive and at most 60 s. */
-  public ClusterRequests withTimeout(Duration timeout) {
-    return new ClusterRequests(node, timeout);
-  }
+  public abstract ClusterRequests withTimeout(Duration timeout);
 
   /** Asks all instances of this application, this one included. */
-  public <A> CompletableFuture<Answers<A>> askAll(Question<A> request) {
-    return askAll(node.application(), request);
-  }
+  public abstract <A> CompletableFuture<Answers<A>> askAll(Question<A> request);
 
   /**
    * Asks all instances of an application that are members now, whether or not they are ready.
@@ -45,31 +34,18 @@ public final class ClusterRequests {
    * @param application its {@code spring.application.name}, or the {@code
    *     memberlist.discovery.service-id} that replaces it; case is ignored
    */
-  public <A> CompletableFuture<Answers<A>> askAll(String application, Question<A> request) {
-    return ask(node.instancesOf(application), request);
-  }
+  public abstract <A> CompletableFuture<Answers<A>> askAll(String application, Question<A> request);
 
   /** Asks one member, which may be the local node. */
-  public <A> CompletableFuture<Answer<A>> ask(Node member, Question<A> request) {
-    return ask(List.of(member.name()), request).thenApply(answers -> answers.all().get(0));
-  }
+  public abstract <A> CompletableFuture<Answer<A>> ask(Node member, Question<A> request);
 
   /** Asks the instance of this application to which a key is assigned. */
-  public <A> CompletableFuture<Answer<A>> askOwner(String key, Question<A> request) {
-    return askOwner(node.application(), key, request);
-  }
+  public abstract <A> CompletableFuture<Answer<A>> askOwner(String key, Question<A> request);
 
   /**
    * Asks the instance of an application to which a key is assigned. Only instances that use {@link
    * io.memberlist.cluster.Ownership} own keys; asking does not make this one an owner.
    */
-  public <A> CompletableFuture<Answer<A>> askOwner(
-      String application, String key, Question<A> request) {
-    var type = node.typeOf(request);
-    return node.requests().askOwner(node.ownersOf(application), key, type, request, timeout);
-  }
-
-  private <A> CompletableFuture<Answers<A>> ask(List<String> members, Question<A> request) {
-    return node.requests().ask(members, node.typeOf(request), request, timeout);
-  }
+  public abstract <A> CompletableFuture<Answer<A>> askOwner(
+      String application, String key, Question<A> request);
 }

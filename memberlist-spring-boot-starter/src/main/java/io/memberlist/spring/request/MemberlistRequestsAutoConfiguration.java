@@ -55,6 +55,6 @@ public final class MemberlistRequestsAutoConfiguration {
 
   @Bean
   ClusterRequests memberlistClusterRequests(NodeRequests node) {
-    return new ClusterRequests(node, node.limits().timeout());
+    return new RequestSender(node, node.limits().timeout());
   }
 }

@@ -25,7 +25,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
 import org.springframework.core.annotation.Order;
-import org.springframework.core.env.Environment;
 
 /** Which beans there are, how each is replaced. */
 class BeansTest {
@@ -346,24 +345,13 @@ class BeansTest {
     }
 
     @Bean
-    MemberlistLifecycle ownLifecycle(
-        Memberlist memberlist,
-        MemberlistProperties properties,
-        Seeds seeds,
-        EventQueue queue,
-        JoinBoard board,
-        Environment environment) {
-      return new MemberlistLifecycle(memberlist, properties, seeds, queue, board, environment) {};
-    }
-
-    @Bean
     MemberlistShutdownLifecycle ownShutdown(Memberlist memberlist, EventQueue queue) {
       return new MemberlistShutdownLifecycle(memberlist, queue) {};
     }
   }
 
   @Test
-  void publisherAndLifecyclesCanBeReplaced() {
+  void publisherAndShutdownCanBeReplaced() {
     var published = new CopyOnWriteArrayList<String>();
     runner()
         .withPropertyValues("memberlist.name=a")
@@ -373,9 +361,7 @@ class BeansTest {
             context -> {
               assertThat(context)
                   .hasSingleBean(MemberlistEventPublisher.class)
-                  .hasSingleBean(MemberlistLifecycle.class)
-                  .hasSingleBean(MemberlistShutdownLifecycle.class)
-                  .doesNotHaveBean("memberlistLifecycle");
+                  .hasSingleBean(MemberlistShutdownLifecycle.class);
               await().until(() -> published.contains("a"));
             });
   }

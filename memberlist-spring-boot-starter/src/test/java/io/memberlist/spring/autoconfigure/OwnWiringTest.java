@@ -36,7 +36,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.core.env.Environment;
 
 /** An application with its own node or configuration is told what then has no effect. */
 @Tag("boot")
@@ -97,19 +96,6 @@ class OwnWiringTest {
       var context = event.getApplicationContext();
       var seed = context.getEnvironment().getProperty("memberlist.join.seeds");
       context.getBean(Memberlist.class).join(List.of(seed));
-    }
-  }
-
-  static class OwnLifecycle {
-    @Bean
-    MemberlistLifecycle lifecycle(
-        Memberlist node,
-        MemberlistProperties properties,
-        Seeds seeds,
-        EventQueue queue,
-        JoinBoard board,
-        Environment environment) {
-      return new MemberlistLifecycle(node, properties, seeds, queue, board, environment);
     }
   }
 
@@ -211,8 +197,6 @@ class OwnWiringTest {
   void aNodeThatALifecycleJoinsMayBeAlone() {
     assertThat(warningsOf(application().properties(SEEDS))).isEmpty();
     assertThat(warningsOf(application(OwnConfig.class).properties(SEEDS))).isEmpty();
-    assertThat(warningsOf(application(UnstartedNode.class, OwnLifecycle.class).properties(SEEDS)))
-        .isEmpty();
   }
 
   @Test

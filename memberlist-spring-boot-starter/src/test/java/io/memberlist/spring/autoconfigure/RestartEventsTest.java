@@ -74,7 +74,7 @@ class RestartEventsTest {
 
   @Test
   void theLifeTakesOnlyRoomThatNoOtherTagNeeds() {
-    var tags = new NodeTags(Map.of("large", "x".repeat(460)));
+    var tags = new AnnouncedTags(Map.of("large", "x".repeat(460)));
     tags.announce(ServiceTags.APP, "orders");
     tags.beginLife();
     assertThat(tags.all()).containsKey(ServiceTags.LIFE);
@@ -110,7 +110,7 @@ class RestartEventsTest {
 
   @Test
   void aNodeThatNamesNoApplicationKeepsTheNamesOfItsTags() {
-    var tags = new NodeTags(Map.of("zone", "a"));
+    var tags = new AnnouncedTags(Map.of("zone", "a"));
 
     tags.beginLife();
 

@@ -47,7 +47,7 @@ class JobHandOverTest {
               "memberlist.leave.propagation-delay=0",
               "memberlist.coordinator.settle-time=0");
 
-  private static MemberlistCoordinator acting(ApplicationContext context) {
+  private static NodeCoordinator acting(ApplicationContext context) {
     var coordinator = context.getBean(MemberlistCoordinator.class);
     await().atMost(LONG).until(coordinator::isCoordinator);
     return coordinator;
@@ -139,9 +139,9 @@ class JobHandOverTest {
   static class Consumer implements SmartLifecycle {
     final CompletableFuture<Boolean> whenClosed = new CompletableFuture<>();
     final CompletableFuture<Boolean> whenStopped = new CompletableFuture<>();
-    private final MemberlistCoordinator coordinator;
+    private final NodeCoordinator coordinator;
 
-    Consumer(MemberlistCoordinator coordinator) {
+    Consumer(NodeCoordinator coordinator) {
       this.coordinator = coordinator;
     }
 
@@ -182,11 +182,11 @@ class JobHandOverTest {
             });
   }
 
-  private static MemberlistCoordinator another(Memberlist node, int minMembers) {
+  private static NodeCoordinator another(Memberlist node, int minMembers) {
     var properties = new MemberlistCoordinatorProperties();
     properties.setSettleTime(Duration.ZERO);
     properties.setMinMembers(minMembers);
-    return new MemberlistCoordinator(() -> node, properties, null, event -> {});
+    return new NodeCoordinator(() -> node, properties, null, event -> {});
   }
 
   @Test

@@ -260,7 +260,7 @@ class RunOnCoordinatorTest {
     var looks = new AtomicInteger();
     var node = Memberlist.of(Config.local().name("a").build());
     try (var coordinator =
-        new MemberlistCoordinator(
+        new NodeCoordinator(
             () -> {
               looks.incrementAndGet();
               return node;

@@ -63,7 +63,7 @@ class LastResortTest {
     table.silence("b");
     table.prune("a");
     assertThat(ids(balancer)).containsExactly("a", "b");
-    assertThat(new MemberlistDiscoveryClient(table.instances, 0).getInstances("stock")).isEmpty();
+    assertThat(new InstancesDiscoveryClient(table.instances, 0).getInstances("stock")).isEmpty();
 
     table.pass(ofSeconds(50));
     assertThat(ids(balancer)).containsExactly("b");

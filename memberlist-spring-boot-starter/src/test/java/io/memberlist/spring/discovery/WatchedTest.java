@@ -11,8 +11,7 @@ import org.junit.jupiter.api.Test;
 class WatchedTest {
 
   private final Table table = new Table(true);
-  private final MemberlistDiscoveryClient client =
-      new MemberlistDiscoveryClient(table.instances, 0);
+  private final MemberlistDiscoveryClient client = new InstancesDiscoveryClient(table.instances, 0);
 
   private List<String> listed() {
     return ids(client.getInstances("stock"));

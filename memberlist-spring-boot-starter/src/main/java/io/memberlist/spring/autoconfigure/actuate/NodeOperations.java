@@ -10,6 +10,7 @@ import io.memberlist.OperationTimeoutException;
 import io.memberlist.ProtocolMismatchException;
 import io.memberlist.SeedFailure;
 import io.memberlist.Tags;
+import io.memberlist.spring.autoconfigure.AnnouncedTags;
 import io.memberlist.spring.autoconfigure.MemberlistLifecycle;
 import io.memberlist.spring.autoconfigure.MemberlistShutdownLifecycle;
 import io.memberlist.spring.autoconfigure.NodeTags;
@@ -43,20 +44,20 @@ final class NodeOperations {
   private final Supplier<List<String>> configuredSeeds;
   private final ObjectProvider<MemberlistLifecycle> lifecycle;
   private final ObjectProvider<MemberlistShutdownLifecycle> shutdown;
-  private final @Nullable NodeTags tags;
+  private final @Nullable AnnouncedTags tags;
 
   /**
    * Creates the operations, which start and stop the node through the lifecycle beans, or directly
    * if there are none.
    *
-   * @param tags null unless there is a unique {@link NodeTags} bean
+   * @param tags null unless there is a unique {@link AnnouncedTags} bean
    */
   NodeOperations(
       Memberlist memberlist,
       Supplier<List<String>> configuredSeeds,
       ObjectProvider<MemberlistLifecycle> lifecycle,
       ObjectProvider<MemberlistShutdownLifecycle> shutdown,
-      @Nullable NodeTags tags) {
+      @Nullable AnnouncedTags tags) {
     this.memberlist = memberlist;
     this.configuredSeeds = configuredSeeds;
     this.lifecycle = lifecycle;
@@ -193,7 +194,8 @@ final class NodeOperations {
     }
   }
 
-  private void announce(NodeTags announced, String name, @Nullable String before, Duration limit) {
+  private void announce(
+      AnnouncedTags announced, String name, @Nullable String before, Duration limit) {
     try {
       memberlist.updateNode(limit);
     } catch (OperationTimeoutException e) {
@@ -212,7 +214,7 @@ final class NodeOperations {
   }
 
   /** Returns the tags, or throws if they are not what the node announces. */
-  private NodeTags announcedTags() {
+  private AnnouncedTags announcedTags() {
     requireRunning();
     if (tags == null || tags.replacedByDelegate()) {
       throw EndpointException.conflict(OWN_DELEGATE);

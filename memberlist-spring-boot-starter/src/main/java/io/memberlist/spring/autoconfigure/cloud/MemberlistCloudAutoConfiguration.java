@@ -1,8 +1,8 @@
 package io.memberlist.spring.autoconfigure.cloud;
 
 import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.AnnouncedTags;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
-import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import io.memberlist.spring.discovery.MemberlistServiceRegistry;
 import io.memberlist.spring.discovery.OtherRegistry;
@@ -80,7 +80,7 @@ public final class MemberlistCloudAutoConfiguration {
     @Bean
     TagRefresh memberlistTagRefresh(
         Memberlist memberlist,
-        NodeTags tags,
+        AnnouncedTags tags,
         ObjectProvider<ServiceAnnouncement> announcement,
         Environment environment) {
       return new TagRefresh(memberlist, tags, announcement, environment);

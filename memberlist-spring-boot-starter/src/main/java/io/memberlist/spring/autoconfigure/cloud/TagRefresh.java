@@ -2,8 +2,8 @@ package io.memberlist.spring.autoconfigure.cloud;
 
 import io.memberlist.Memberlist;
 import io.memberlist.NodeMetadataException;
+import io.memberlist.spring.autoconfigure.AnnouncedTags;
 import io.memberlist.spring.autoconfigure.MemberlistDiscoveryProperties;
-import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -26,13 +26,13 @@ final class TagRefresh
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 
   private final Memberlist memberlist;
-  private final NodeTags tags;
+  private final AnnouncedTags tags;
   private final ObjectProvider<ServiceAnnouncement> announcement;
   private final Environment environment;
 
   TagRefresh(
       Memberlist memberlist,
-      NodeTags tags,
+      AnnouncedTags tags,
       ObjectProvider<ServiceAnnouncement> announcement,
       Environment environment) {
     this.memberlist = memberlist;

@@ -2,10 +2,11 @@ package io.memberlist.spring.autoconfigure.cluster;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Tags;
+import io.memberlist.spring.autoconfigure.AnnouncedTags;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
+import io.memberlist.spring.cluster.NodeCoordinator;
 import io.memberlist.spring.cluster.RunOnCoordinatorPostProcessor;
 import io.memberlist.spring.discovery.ServiceTags;
 import io.memberlist.spring.internal.ApplicationInstances;
@@ -40,18 +41,18 @@ public final class MemberlistCoordinatorAutoConfiguration {
    */
   @Bean
   @Lazy(false)
-  @ConditionalOnMissingBean
-  MemberlistCoordinator memberlistCoordinator(
+  @ConditionalOnMissingBean(MemberlistCoordinator.class)
+  NodeCoordinator memberlistCoordinator(
       ObjectProvider<Memberlist> memberlist,
       MemberlistCoordinatorProperties properties,
       ApplicationContext context,
       ObjectProvider<ServiceAnnouncement> announcement,
-      NodeTags tags,
+      AnnouncedTags tags,
       Environment environment) {
     if (announcement.getIfAvailable() == null) {
       tags.beforeAnnouncing(() -> describe(tags, memberlist, environment));
     }
-    return new MemberlistCoordinator(memberlist::getObject, properties, tags, context);
+    return new NodeCoordinator(memberlist::getObject, properties, tags, context);
   }
 
   /**
@@ -60,7 +61,7 @@ public final class MemberlistCoordinatorAutoConfiguration {
    * up, so that other services do not call it.
    */
   private static void describe(
-      NodeTags tags, ObjectProvider<Memberlist> memberlist, Environment environment) {
+      AnnouncedTags tags, ObjectProvider<Memberlist> memberlist, Environment environment) {
     try {
       var node = memberlist.getIfUnique();
       if (node != null && node.status() != Memberlist.Status.STOPPED) {
