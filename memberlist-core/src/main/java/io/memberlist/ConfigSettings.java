@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <B> the builder
  */
-abstract class ConfigSettings<B extends ConfigSettings<B>> {
+public abstract class ConfigSettings<B extends ConfigSettings<B>> {
 
   // Transient, so that a JSON mapper that reads fields does not reach the encryption keys.
   final transient Object[] values;

@@ -2,7 +2,6 @@ package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.Internal;
 import io.memberlist.Keyring;
-import io.memberlist.Memberlist;
 import io.memberlist.SettingText;
 import io.memberlist.internal.file.WholeFile;
 import io.memberlist.spring.internal.config.TestMode;
@@ -29,7 +28,7 @@ import org.springframework.util.ResourceUtils;
  * @hidden
  */
 @Internal
-public final class KeyringFile implements NodeDecorator {
+public final class KeyringFile {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 
@@ -160,13 +159,6 @@ public final class KeyringFile implements NodeDecorator {
   /** Has each later change of the keyring written to this file. */
   public void follow(Keyring keyring) {
     keyring.saveWith(this::update);
-  }
-
-  /** Follows the node's keyring, which is a copy of the file's if a customizer has set a key. */
-  @Override
-  public Memberlist apply(Memberlist node) {
-    node.keyring().ifPresent(this::follow);
-    return node;
   }
 
   /** Writes the keys. A failure is only logged, because the running node already has the keys. */

@@ -152,8 +152,7 @@ public final class MemberlistNodeConfiguration {
             }));
     delegates.applyTo(
         builder, JoiningLifecycle.restartOnFailure(beans.getBeanProvider(JoiningLifecycle.class)));
-    // Not a method reference: Eclipse would link that to the builder's package-private superclass.
-    transport.ifAvailable(bean -> builder.transportFactory(bean));
+    transport.ifAvailable(builder::transportFactory);
     builder.rejoinSeeds(seeds.forRejoin());
     if (WorkerThreads.areVirtual(environment)) {
       builder.streamThreads(WorkerThreads.of(environment, factory.name(), "stream"));
@@ -208,6 +207,7 @@ public final class MemberlistNodeConfiguration {
         ObjectProvider<MemberlistEventPublisher> publisher,
         ObjectProvider<JoiningLifecycle> lifecycle,
         ObjectProvider<NodeDecorator> decorators,
+        ObjectProvider<KeyringFile> keyringFile,
         ConfigurableBeanFactory beans) {
       // Record the coming start now, so that a cluster event from a @PostConstruct method waits
       // for the node to start.
@@ -224,6 +224,8 @@ public final class MemberlistNodeConfiguration {
       if (properties.isRestart() && properties.isAutoStartup()) {
         ((DefaultMemberlist) node).failIfDefaultNameIsTaken();
       }
+      var keyring = node.keyring(); // A copy of the file's, if a customizer has set a key.
+      keyringFile.ifAvailable(file -> keyring.ifPresent(file::follow));
       for (var decorator : decorators.orderedStream().toList()) {
         node = decorator.apply(node);
       }

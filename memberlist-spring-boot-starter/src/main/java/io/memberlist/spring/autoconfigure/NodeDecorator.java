@@ -2,13 +2,17 @@ package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.Internal;
 import io.memberlist.Memberlist;
-import io.memberlist.spring.internal.delegate.Decorator;
 
 /**
- * Decorates the auto-configured node. Beans of this type are applied in order.
+ * Decorates the auto-configured node. Beans of this type are applied in order. It is no {@code
+ * UnaryOperator}, whose beans Spring Cloud Stream would mistake for the application's functions.
  *
  * @hidden
  */
 @Internal
 @FunctionalInterface
-public interface NodeDecorator extends Decorator<Memberlist> {}
+public interface NodeDecorator {
+
+  /** Returns the node to use instead. */
+  Memberlist apply(Memberlist node);
+}

@@ -1,6 +1,5 @@
 package io.memberlist.spring.request;
 
-import io.memberlist.spring.internal.request.RequestHints;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -15,7 +14,7 @@ import org.springframework.aot.hint.annotation.Reflective;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
-@Reflective(RequestHints.class)
+@Reflective(RequestReflection.class)
 public @interface ClusterRequest {
 
   /** The name that identifies the type on the wire. Must be the same in every application. */

@@ -1,6 +1,5 @@
 package io.memberlist.spring.request;
 
-import io.memberlist.spring.internal.request.RequestHints;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -31,5 +30,5 @@ import org.springframework.aot.hint.annotation.Reflective;
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
-@Reflective(RequestHints.class)
+@Reflective(RequestReflection.class)
 public @interface ClusterRequestHandler {}

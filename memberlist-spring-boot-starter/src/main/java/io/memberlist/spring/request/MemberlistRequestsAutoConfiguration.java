@@ -3,6 +3,7 @@ package io.memberlist.spring.request;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
+import io.memberlist.spring.internal.request.HandlerSearch;
 import io.memberlist.spring.internal.request.NodeRequests;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -35,7 +36,7 @@ public final class MemberlistRequestsAutoConfiguration {
   @Bean
   @Lazy(false)
   static SmartInitializingSingleton memberlistHandlerScan(ConfigurableApplicationContext context) {
-    return () -> HandlerScan.registerHandlersIfAny(context);
+    return () -> HandlerSearch.registerHandlersIfAny(context);
   }
 
   @Bean

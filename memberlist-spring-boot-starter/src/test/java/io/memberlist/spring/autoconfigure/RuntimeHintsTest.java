@@ -122,7 +122,9 @@ class RuntimeHintsTest {
   @Test
   void cachesCanBeSharedInANativeImage() {
     var hints = new RuntimeHints();
-    new MemberlistRuntimeHints().registerHints(hints, getClass().getClassLoader());
+    AotServices.factories()
+        .load(RuntimeHintsRegistrar.class)
+        .forEach(each -> each.registerHints(hints, getClass().getClassLoader()));
 
     assertThat(
             RuntimeHintsPredicates.proxies().forInterfaces(CacheManager.class, Intercepted.class))

@@ -170,7 +170,7 @@ class ClosingTest {
   /** Otherwise a successor would hear of the last due times only after the background work. */
   @Test
   void theDueTimesSinceTheHandOverAreSettledBeforeSpringWaitsForBackgroundWork() {
-    var coordinator = new AtomicReference<MemberlistCoordinator>();
+    var coordinator = new AtomicReference<NodeCoordinator>();
     Runnable lastDueTime =
         () ->
             coordinator
@@ -191,7 +191,7 @@ class ClosingTest {
             "worker", Moment.Phase.class, () -> new Moment.Phase(Moment.EXECUTORS, () -> {}, work))
         .run(
             context -> {
-              coordinator.set(context.getBean(MemberlistCoordinator.class));
+              coordinator.set(context.getBean(NodeCoordinator.class));
               await().until(coordinator.get()::isCoordinator);
             });
 

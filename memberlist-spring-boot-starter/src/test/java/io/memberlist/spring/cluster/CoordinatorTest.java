@@ -38,8 +38,8 @@ class CoordinatorTest {
     return application;
   }
 
-  private static MemberlistCoordinator coordinator(TestApplication application) {
-    return application.context().getBean(MemberlistCoordinator.class);
+  private static NodeCoordinator coordinator(TestApplication application) {
+    return application.context().getBean(NodeCoordinator.class);
   }
 
   private static List<String> events(TestApplication application) {

@@ -48,7 +48,7 @@ class JobHandOverTest {
               "memberlist.coordinator.settle-time=0");
 
   private static NodeCoordinator acting(ApplicationContext context) {
-    var coordinator = context.getBean(MemberlistCoordinator.class);
+    var coordinator = context.getBean(NodeCoordinator.class);
     await().atMost(LONG).until(coordinator::isCoordinator);
     return coordinator;
   }

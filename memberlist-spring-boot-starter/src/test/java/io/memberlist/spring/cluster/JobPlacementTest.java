@@ -107,8 +107,8 @@ class JobPlacementTest {
     };
   }
 
-  private static MemberlistCoordinator coordinator(ApplicationContext context) {
-    return context.getBean(MemberlistCoordinator.class);
+  private static NodeCoordinator coordinator(ApplicationContext context) {
+    return context.getBean(NodeCoordinator.class);
   }
 
   private static List<JobStatus> jobs(ConfigurableApplicationContext context) {

@@ -130,7 +130,7 @@ class JobShapesTest {
         .withBean(Unguarded.class)
         .run(
             context -> {
-              var coordinator = context.getBean(MemberlistCoordinator.class);
+              var coordinator = context.getBean(NodeCoordinator.class);
               await().atMost(LONG).until(coordinator::isCoordinator);
               var announced = ConcurrentHashMap.<String>newKeySet();
               for (var job : List.of("shapes.value", "shapes.reactive", "shapes.async")) {
@@ -158,7 +158,7 @@ class JobShapesTest {
         .withBean(Unguarded.class)
         .run(
             context -> {
-              var election = context.getBean(MemberlistCoordinator.class).election().orElseThrow();
+              var election = context.getBean(NodeCoordinator.class).election().orElseThrow();
               var later = Instant.now().plusSeconds(600);
               election.runOnce("shapes.value", later, Runnable::run, () -> RAN.add("announced"));
               await().atMost(LONG).until(() -> RAN.contains("announced"));

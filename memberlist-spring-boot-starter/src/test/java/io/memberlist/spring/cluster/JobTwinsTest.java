@@ -291,7 +291,7 @@ class JobTwinsTest {
           awaitRuns(old, "guarded", 3);
           assertTwinsRanAlike(old, virtual);
 
-          var election = old.getBean(MemberlistCoordinator.class).election().orElseThrow();
+          var election = old.getBean(NodeCoordinator.class).election().orElseThrow();
           var work = election.call("long", Coordinator.Turn::close).orElseThrow();
           var unused = election.handOver();
           var seed = old.getBean(Memberlist.class).localNode().addressText();
@@ -341,7 +341,7 @@ class JobTwinsTest {
         .run(
             context -> {
               var around = context.getBean(Surroundings.class);
-              var coordinator = context.getBean(MemberlistCoordinator.class);
+              var coordinator = context.getBean(NodeCoordinator.class);
               context.getBean(OnDemand.class).called();
               await().atMost(LONG).until(() -> !around.runs("called").isEmpty());
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.AnnouncedTags;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.autoconfigure.cloud.MemberlistCloudAutoConfiguration;
 import io.memberlist.spring.autoconfigure.cloud.MemberlistInstancesAutoConfiguration;
 import io.memberlist.spring.test.Peers;
@@ -99,7 +99,7 @@ class RegistrationMetadataTest {
         .run(
             context -> {
               var metadata = metadata(context);
-              var tags = context.getBean(NodeTags.class);
+              var tags = context.getBean(AnnouncedTags.class);
               metadata.putAll(Map.of("role", "worker", "zone", "west"));
               assertThat(announced(context))
                   .contains(entry("role", "worker"), entry("zone", "west"));
@@ -139,7 +139,7 @@ class RegistrationMetadataTest {
           for (int i = 0; i < 200; i++) {
             metadata.put(String.valueOf(i), "");
           }
-          context.getBean(NodeTags.class).announceIfRoom("boot.alias", "192.0.2.1:80");
+          context.getBean(AnnouncedTags.class).announceIfRoom("boot.alias", "192.0.2.1:80");
           metadata.remove("boot.alias");
 
           AvailabilityChangeEvent.publish(

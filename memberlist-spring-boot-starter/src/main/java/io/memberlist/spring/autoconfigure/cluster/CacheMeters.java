@@ -2,7 +2,6 @@ package io.memberlist.spring.autoconfigure.cluster;
 
 import io.memberlist.channel.Gap;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
-import io.memberlist.spring.autoconfigure.metrics.MemberlistMetricsAutoConfiguration;
 import io.memberlist.spring.cluster.CacheEvictions;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Meter;
@@ -29,9 +28,7 @@ final class CacheMeters implements MeterBinder, AutoCloseable {
   @Override
   public void bindTo(MeterRegistry registry) {
     var evictions = beans.getBeanProvider(CacheEvictions.class).getIfUnique();
-    // Excluding the auto-configuration of the other meters disables these too.
-    if (evictions == null
-        || !beans.containsBean(MemberlistMetricsAutoConfiguration.class.getName())) {
+    if (evictions == null) {
       return;
     }
     var tags = commonTags();

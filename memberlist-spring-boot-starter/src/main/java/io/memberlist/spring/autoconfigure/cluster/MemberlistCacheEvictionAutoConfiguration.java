@@ -35,9 +35,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
 /** Auto-configuration for cluster-wide cache eviction. */
-@AutoConfiguration(
-    after = MemberlistClusterEventsAutoConfiguration.class,
-    beforeName = "io.memberlist.spring.autoconfigure.metrics.MemberlistMetricsAutoConfiguration")
+@AutoConfiguration(after = MemberlistClusterEventsAutoConfiguration.class)
 @ConditionalOnBean(MemberlistAutoConfiguration.class)
 public final class MemberlistCacheEvictionAutoConfiguration {
 

@@ -25,7 +25,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 
 /** Auto-configuration for choosing a coordinator among the instances of the application. */
-@AutoConfiguration(after = MemberlistAutoConfiguration.class)
+@AutoConfiguration(
+    after = {MemberlistAutoConfiguration.class, MemberlistOwnershipAutoConfiguration.class})
 @ConditionalOnBean(MemberlistAutoConfiguration.class)
 @ConditionalOnSingleCandidate(Memberlist.class)
 @EnableConfigurationProperties(MemberlistCoordinatorProperties.class)

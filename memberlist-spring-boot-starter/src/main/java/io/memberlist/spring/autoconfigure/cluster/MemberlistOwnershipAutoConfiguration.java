@@ -27,9 +27,7 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
  * so an instance owns keys only if the application uses {@link Ownership} or listens for its event.
  */
 @Lazy
-@AutoConfiguration(
-    after = MemberlistAutoConfiguration.class,
-    before = MemberlistCoordinatorAutoConfiguration.class)
+@AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnBean(MemberlistAutoConfiguration.class)
 @ConditionalOnSingleCandidate(Memberlist.class)
 @RegisterReflectionForBinding(MemberlistOwnershipProperties.class)

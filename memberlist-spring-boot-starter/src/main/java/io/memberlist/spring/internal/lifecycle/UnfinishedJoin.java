@@ -2,10 +2,9 @@ package io.memberlist.spring.internal.lifecycle;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.JoinBoard;
-import io.memberlist.spring.cluster.ClusterEventCounts;
-import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
-import io.memberlist.spring.cluster.ClusterEvents;
+import io.memberlist.spring.internal.status.FeatureStatus;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,9 +50,12 @@ public final class UnfinishedJoin {
       @Nullable BeanFactory beans,
       Duration timeout,
       boolean failFast) {
-    var counts = board.status().joined() ? null : counts(beans);
-    long published = counts == null ? 0 : counts.get(Outcome.PUBLISHED);
-    if (counts == null || published == 0) {
+    List<FeatureStatus> features =
+        !board.status().joined() && beans instanceof ConfigurableListableBeanFactory all
+            ? FeatureStatus.ofAll(all)
+            : List.of();
+    long published = features.stream().mapToLong(FeatureStatus::published).sum();
+    if (published == 0) {
       join.attemptEndsWithin(WITHOUT_EVENTS);
       return timeout;
     }
@@ -61,7 +63,7 @@ public final class UnfinishedJoin {
     long start = System.nanoTime();
     join.attemptEndsWithin(limit);
     if (!board.status().joined() && !board.isAlone() && node.numMembers() <= 1) {
-      counts.count(Outcome.UNSENT, published);
+      features.forEach(FeatureStatus::neverJoined);
       log.warn(
           "This instance stops without having joined the cluster, so its {} cluster events and"
               + " evictions have reached no other.{}",
@@ -70,17 +72,5 @@ public final class UnfinishedJoin {
     }
     var left = limit.minusNanos(System.nanoTime() - start);
     return left.compareTo(LEAST_FOR_LEAVING) < 0 ? LEAST_FOR_LEAVING : left;
-  }
-
-  /** Returns the cluster event counters, or null. It creates no bean, as the context is closing. */
-  private static @Nullable ClusterEventCounts counts(@Nullable BeanFactory beans) {
-    if (beans instanceof ConfigurableListableBeanFactory all) {
-      for (var name : all.getBeanNamesForType(ClusterEvents.class, false, false)) {
-        if (all.getSingleton(name) instanceof ClusterEvents events) {
-          return events.counts();
-        }
-      }
-    }
-    return null;
   }
 }

@@ -14,9 +14,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils.MethodFilter;
 
 /**
- * Finds the methods that answer requests. Every application runs this, so it skips Spring's classes
- * and the starter's auto-configuration, and inspects the types of beans rather than their
- * instances.
+ * Finds the methods that answer requests. Every application runs this, so it skips Spring's
+ * classes, and inspects the types of beans rather than their instances.
  */
 public final class HandlerSearch {
 
@@ -77,7 +76,6 @@ public final class HandlerSearch {
   private static boolean isSkipped(Class<?> type) {
     var name = type.getName();
     return name.startsWith("java.")
-        || name.startsWith("io.memberlist.spring.autoconfigure.")
         || (name.startsWith("org.springframework.")
             && !name.startsWith("org.springframework.samples."));
   }

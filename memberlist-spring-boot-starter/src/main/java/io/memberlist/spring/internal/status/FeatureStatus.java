@@ -45,6 +45,14 @@ public interface FeatureStatus {
     return Optional.empty();
   }
 
+  /** Returns how many events and evictions this instance has published. */
+  default long published() {
+    return 0;
+  }
+
+  /** Tells the feature that the instance stops before its join, so that it has reached nobody. */
+  default void neverJoined() {}
+
   /** Returns the caches whose evictions are shared. */
   default List<CacheStatus> sharedCaches() {
     return List.of();

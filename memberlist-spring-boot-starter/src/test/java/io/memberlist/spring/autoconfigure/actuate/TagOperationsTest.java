@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Config;
 import io.memberlist.Delegate;
+import io.memberlist.spring.autoconfigure.AnnouncedTags;
 import io.memberlist.spring.autoconfigure.MemberlistConfigCustomizer;
 import io.memberlist.spring.autoconfigure.MemberlistLifecycle;
 import io.memberlist.spring.autoconfigure.MemberlistShutdownLifecycle;
-import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.test.Peers;
 import io.memberlist.spring.test.TestApplication;
 import java.time.Duration;
@@ -64,7 +64,7 @@ class TagOperationsTest {
     try (var application =
         TestApplication.startLean(
             List.of(OwnDelegate.class), "management.endpoint.memberlist.access=unrestricted")) {
-      application.context().getBean(NodeTags.class).put("role", "worker");
+      application.context().getBean(AnnouncedTags.class).put("role", "worker");
 
       var set = application.post(PATH, "{\"value\":\"red\"}");
 
@@ -78,7 +78,7 @@ class TagOperationsTest {
     try (var application =
         TestApplication.startLean(
             List.of(), "management.endpoint.memberlist.access=unrestricted")) {
-      application.context().getBean(NodeTags.class).put("role", "worker");
+      application.context().getBean(AnnouncedTags.class).put("role", "worker");
 
       for (var refusal :
           List.of(application.post(PATH, "{\"value\":\"red\"}"), application.delete(PATH))) {
@@ -114,7 +114,7 @@ class TagOperationsTest {
               List::of,
               application.context().getBeanProvider(MemberlistLifecycle.class),
               application.context().getBeanProvider(MemberlistShutdownLifecycle.class),
-              application.context().getBean(NodeTags.class));
+              application.context().getBean(AnnouncedTags.class));
 
       var refused =
           catchThrowableOfType(

@@ -63,9 +63,7 @@ class CacheEvictionAutoConfigurationTest {
   }
 
   @Test
-  void theMetersOfCachesGoWithTheOtherMetersOfTheCluster() {
-    excluding(MemberlistMetricsAutoConfiguration.class)
-        .run(context -> assertThat(hasCacheMeters(context)).isFalse());
+  void aBeanNamedLikeTheClustersMetersLeavesThoseOfTheCaches() {
     runner
         .withUserConfiguration(All.class)
         .withBean("memberlistClusterMetrics", MeterBinder.class, () -> registry -> {})
