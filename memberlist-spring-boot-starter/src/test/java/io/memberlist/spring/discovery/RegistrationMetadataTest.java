@@ -101,8 +101,11 @@ class RegistrationMetadataTest {
               var metadata = metadata(context);
               var tags = context.getBean(AnnouncedTags.class);
               metadata.putAll(Map.of("role", "worker", "zone", "west"));
-              assertThat(announced(context))
-                  .contains(entry("role", "worker"), entry("zone", "west"));
+              await()
+                  .untilAsserted(
+                      () ->
+                          assertThat(announced(context))
+                              .contains(entry("role", "worker"), entry("zone", "west")));
 
               tags.put("role", "batch");
               assertThat(metadata).containsEntry("role", "batch");
@@ -120,12 +123,19 @@ class RegistrationMetadataTest {
         .run(
             context -> {
               metadata(context).replaceAll((name, value) -> value + "!");
-              assertThat(announced(context)).contains(entry("role", "web!"), entry("rack", "r7!"));
+              await()
+                  .untilAsserted(
+                      () ->
+                          assertThat(announced(context))
+                              .contains(entry("role", "web!"), entry("rack", "r7!")));
 
               metadata(context).clear();
-              assertThat(announced(context))
-                  .doesNotContainKeys("role", "rack")
-                  .containsKey("boot.port");
+              await()
+                  .untilAsserted(
+                      () ->
+                          assertThat(announced(context))
+                              .doesNotContainKeys("role", "rack")
+                              .containsKey("boot.port"));
             });
   }
 
@@ -145,9 +155,12 @@ class RegistrationMetadataTest {
           AvailabilityChangeEvent.publish(
               context.getSourceApplicationContext(), ReadinessState.REFUSING_TRAFFIC);
 
-          assertThat(announced(context))
-              .containsEntry("boot.up", "0")
-              .containsKeys("boot.alias", "0");
+          await()
+              .untilAsserted(
+                  () ->
+                      assertThat(announced(context))
+                          .containsEntry("boot.up", "0")
+                          .containsKeys("boot.alias", "0"));
           assertThatIllegalArgumentException()
               .isThrownBy(() -> metadata.put("boot.port", "81"))
               .withMessageContaining("reserved");
