@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.lifecycle;
 import io.memberlist.UntrustedText;
 import io.memberlist.internal.net.MachineAddress;
 import io.memberlist.spring.event.NodeJoinedEvent;
+import io.memberlist.spring.internal.OwnListener;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,7 +13,7 @@ import org.springframework.context.ApplicationListener;
  * Logs once that a confined node has learned of a member on another machine. A loopback seed can
  * lead there, as a local Serf or Consul agent does, and no setting shows that at startup.
  */
-final class RemoteMemberAlarm implements ApplicationListener<NodeJoinedEvent> {
+final class RemoteMemberAlarm implements ApplicationListener<NodeJoinedEvent>, OwnListener {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 

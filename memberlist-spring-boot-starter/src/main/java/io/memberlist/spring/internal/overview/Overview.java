@@ -10,6 +10,7 @@ import io.memberlist.spring.event.NodeJoinedEvent;
 import io.memberlist.spring.event.NodeUpdatedEvent;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.ApplicationInstances.Match;
+import io.memberlist.spring.internal.OwnListener;
 import io.memberlist.spring.internal.advice.Advice;
 import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.status.JobStatus;
@@ -31,7 +32,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  * are JSON objects in the form of maps. No method blocks to wait for other instances.
  */
 public final class Overview
-    implements ApplicationListener<NodeEvent>, AutoCloseable, AopInfrastructureBean {
+    implements ApplicationListener<NodeEvent>, OwnListener, AutoCloseable, AopInfrastructureBean {
 
   private static final int MAX_KEY_LENGTH = 1000;
 
