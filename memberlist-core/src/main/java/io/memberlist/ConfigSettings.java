@@ -1,5 +1,6 @@
 package io.memberlist;
 
+import io.memberlist.internal.text.SettingText;
 import io.memberlist.metrics.MetricsListener;
 import io.memberlist.transport.TransportFactory;
 import java.time.Duration;

@@ -3,9 +3,11 @@ package io.memberlist;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.memberlist.ConfigException.Violation;
+import io.memberlist.internal.DefaultBacklog;
 import io.memberlist.internal.net.AllowList;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.net.PlainText;
+import io.memberlist.internal.text.SettingText;
 import io.memberlist.metrics.MetricsListener;
 import io.memberlist.transport.NetTransport;
 import io.memberlist.transport.TransportFactory;

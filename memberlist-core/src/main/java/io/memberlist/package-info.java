@@ -9,14 +9,14 @@
  * <ul>
  *   <li>Settings: {@link io.memberlist.DetectionOptions}, {@link io.memberlist.JoinOptions}, {@link
  *       io.memberlist.RejoinOptions}, {@link io.memberlist.LimitOptions} and {@link
- *       io.memberlist.InteropOptions} group related settings. {@link io.memberlist.SettingText}
- *       parses values that people type.
+ *       io.memberlist.InteropOptions} group related settings. {@link io.memberlist.ConfigSettings}
+ *       has the setters of the builder.
  *   <li>Members: a {@link io.memberlist.Node} is a snapshot of one member in a {@link
  *       io.memberlist.NodeState}, and {@link io.memberlist.NodeDetails} adds what the local node
  *       has observed about it.
  *   <li>Joining: a {@link io.memberlist.JoinResult} says who answered, with a {@link
  *       io.memberlist.SeedFailure} for each seed that did not. {@link io.memberlist.Retryer}
- *       repeats a join, and is deprecated.
+ *       repeats any call, such as a join.
  *   <li>Callbacks: {@link io.memberlist.Delegate} supplies metadata, messages and state. {@link
  *       io.memberlist.EventDelegate}, {@link io.memberlist.ConflictDelegate} and {@link
  *       io.memberlist.PingDelegate} observe, while {@link io.memberlist.AliveDelegate} and {@link
@@ -32,7 +32,6 @@
  *       {@link io.memberlist.NodeMetadataException} for metadata that cannot be announced. {@link
  *       io.memberlist.NameTakenException} means that another member has this name, and {@link
  *       io.memberlist.RemoteErrorException} that a peer answered with an error.
- *   <li>{@link io.memberlist.Internal} marks the public types that are not for applications.
  * </ul>
  */
 @NullMarked

@@ -93,7 +93,7 @@ final class Architecture {
 
   /** What a package may use besides itself; names are relative to the root, "" is the root. */
   ArchRule mayUse(String user, String... used) {
-    var allowed = new ArrayList<String>(List.of(absolute(user)));
+    var allowed = new ArrayList<String>(List.of(absolute(user), absolute("internal")));
     Arrays.stream(used).map(this::absolute).forEach(allowed::add);
     return classes()
         .that()

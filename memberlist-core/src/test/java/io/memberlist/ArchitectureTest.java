@@ -91,7 +91,15 @@ class ArchitectureTest {
             "forged.transport.Tunnel.<init>"),
         rule(
             "api",
-            a -> a.mayUse("", "transport", "metrics", "broadcast", "channel", "internal.net"),
+            a ->
+                a.mayUse(
+                    "",
+                    "transport",
+                    "metrics",
+                    "broadcast",
+                    "channel",
+                    "internal.net",
+                    "internal.text"),
             "forged.Memberlist.core()"),
         rule(
             "wire",

@@ -36,7 +36,7 @@ class ArchitectureTest {
     noClasses()
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("io.memberlist.internal..", "io.memberlist.spring..")
+        .resideInAnyPackage("io.memberlist.internal.*..", "io.memberlist.spring..")
         .check(MODULE);
   }
 

@@ -11,7 +11,7 @@
  * io.memberlist.transport.PacketListener} and each accepted {@link
  * io.memberlist.transport.StreamConnection} to a {@link io.memberlist.transport.StreamListener}.
  * {@link io.memberlist.transport.MockNetwork} and {@link io.memberlist.transport.MockTransport}
- * connect nodes within one process, and are deprecated in favour of {@code memberlist-test}.
+ * connect nodes within one process. For tests, prefer {@code memberlist-test}.
  */
 @NullMarked
 package io.memberlist.transport;

@@ -1,19 +1,22 @@
 package io.memberlist.spring;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.ui.UiHub;
-import java.util.HashSet;
+import io.memberlist.spring.internal.spi.JsonMapping;
+import io.memberlist.spring.internal.ui.UiHub;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,37 +24,53 @@ import org.junit.jupiter.api.Test;
 /** A feature can be read, changed and left out without the others. */
 class ArchitectureTest {
 
-  private static final String INTERNAL = "io.memberlist.spring.internal.";
+  private static final String ROOT = "io.memberlist.spring.";
 
-  private static final JavaClasses STARTER =
+  private static final JavaClasses SPRING_MODULES =
       new ClassFileImporter()
-          .importUrl(
-              MemberlistAutoConfiguration.class
-                  .getProtectionDomain()
-                  .getCodeSource()
-                  .getLocation());
+          .importUrls(
+              Stream.of(MemberlistAutoConfiguration.class, UiHub.class, JsonMapping.class)
+                  .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
+                  .toList());
 
-  private static final List<String> FEATURES =
-      List.of("bus", "cache", "events", "jobs", "ownership", "request", "websocket");
-
-  /** These pairs use each other. Do not add to them. */
-  private static final List<String> KNOWN_CYCLES =
+  private static final List<String> API =
       List.of(
-          // The beans that wire the node share a package with the properties and NodeTags.
-          "autoconfigure and autoconfigure.announce",
-          "autoconfigure and cluster",
-          "autoconfigure and internal.aot",
-          "autoconfigure and internal.config",
-          "autoconfigure and internal.delegate",
-          "autoconfigure and internal.lifecycle",
-          // The constructor of MemberlistCoordinator takes its properties.
-          "autoconfigure.cluster and cluster",
-          // Beans such as ClusterEvents are beside the annotations and events that they serve.
-          "cluster and internal.cache",
-          "cluster and internal.events",
-          "cluster and internal.jobs",
-          // MemberlistRequestsAutoConfiguration is beside ClusterRequests.
-          "internal.request and request");
+          "event",
+          "cluster",
+          "request",
+          "observation",
+          "discovery",
+          "autoconfigure",
+          "autoconfigure.jdbc");
+
+  private static final List<String> SHARED =
+      List.of(
+          "internal",
+          "internal.aot",
+          "internal.boot3",
+          "internal.codec",
+          "internal.config",
+          "internal.json",
+          "internal.relay",
+          "internal.spi",
+          "internal.status",
+          "internal.transaction",
+          "internal.ui");
+
+  /** The floors from the bottom to the top. The empty one stands for all other packages. */
+  private static final List<List<String>> FLOORS =
+      List.of(
+          API,
+          SHARED,
+          List.of("internal.node"),
+          List.of("internal.events", "internal.ownership"),
+          List.of(),
+          List.of("internal.overview"),
+          List.of("internal.actuate", "internal.diagnostics"));
+
+  /** The starter's entry keeps its name, and so has to import the node from the lowest floor. */
+  private static final DescribedPredicate<JavaClass> ENTRY =
+      equivalentTo(MemberlistAutoConfiguration.class);
 
   private static final Pattern CREATES_THREADS =
       Pattern.compile(
@@ -77,13 +96,13 @@ class ArchitectureTest {
           "JdbcSeeds",
           "JobRunner",
           "JoinTask",
+          "JoiningLifecycle",
           "KeepAlive",
           "ManualRuns",
-          "MemberlistAutoConfiguration",
-          "MemberlistCoordinator",
           "MemberlistEventPublisher",
           "MemberlistJdbcAutoConfiguration",
-          "MemberlistLifecycle",
+          "MemberlistNodeConfiguration",
+          "NodeCoordinator",
           "OverviewFeed",
           "OwnerRouting",
           "ReadinessGroup",
@@ -94,12 +113,8 @@ class ArchitectureTest {
 
   @Test
   void onlyKnownClassesCreateThreads() {
-    var page =
-        new ClassFileImporter()
-            .importUrl(UiHub.class.getProtectionDomain().getCodeSource().getLocation());
-
     var creators =
-        Stream.concat(page.stream(), STARTER.stream())
+        SPRING_MODULES.stream()
             .filter(type -> type.getAccessesFromSelf().stream().anyMatch(this::createsThreads))
             .map(type -> type.getName().replaceAll(".*\\.|\\$.*", ""))
             .collect(toSet());
@@ -112,7 +127,7 @@ class ArchitectureTest {
   void noThreadInheritsFromItsCreator() {
     var inheriting = "(Thread|CustomizableThreadFactory|SimpleAsyncTaskExecutor)\\.<init>";
 
-    assertThat(STARTER.stream().flatMap(type -> type.getAccessesFromSelf().stream()))
+    assertThat(SPRING_MODULES.stream().flatMap(type -> type.getAccessesFromSelf().stream()))
         .noneMatch(
             to -> (to.getTargetOwner().getSimpleName() + "." + to.getName()).matches(inheriting));
   }
@@ -124,103 +139,44 @@ class ArchitectureTest {
   }
 
   @Test
-  void featuresDoNotUseTheInternalsOfEachOther() {
-    for (var feature : FEATURES) {
-      noClasses()
-          .that()
-          .resideInAPackage(INTERNAL + feature + "..")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(packagesOfFeaturesExcept(feature))
-          .check(STARTER);
-    }
-  }
-
-  @Test
-  void whatFeaturesShareKnowsNoneOfThem() {
-    noClasses()
-        .that()
-        .resideInAnyPackage(
-            "io.memberlist.spring.internal",
-            INTERNAL + "advice..",
-            INTERNAL + "config..",
-            INTERNAL + "overview..",
-            INTERNAL + "relay..",
-            INTERNAL + "status..",
-            INTERNAL + "transaction..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(packagesOfFeaturesExcept(""))
-        .check(STARTER);
-  }
-
-  @Test
-  void internalPackagesFormNoCycle() {
-    slices().matching(INTERNAL + "(*)..").should().beFreeOfCycles().check(STARTER);
-  }
-
-  @Test
-  void onlyKnownPackagesUseEachOther() {
-    var uses = uses();
-
-    assertThat(uses)
-        .filteredOn(use -> use.get(0).compareTo(use.get(1)) < 0)
-        .filteredOn(use -> uses.contains(List.of(use.get(1), use.get(0))))
-        .map(use -> String.join(" and ", use))
-        .containsExactlyInAnyOrderElementsOf(KNOWN_CYCLES);
-  }
-
-  @Test
-  void noOtherPackagesFormACycleOfAnyLength() {
-    var uses = uses();
-    uses.removeIf(
-        use -> KNOWN_CYCLES.contains(String.join(" and ", use.stream().sorted().toList())));
-
-    assertThat(withinCycles(uses)).isEmpty();
-  }
-
-  @Test
-  void aCycleOfThreePackagesIsFound() {
-    var cycle = List.of(List.of("a", "b"), List.of("b", "c"), List.of("c", "a"));
-    var uses = new HashSet<>(cycle);
-    uses.addAll(List.of(List.of("before", "a"), List.of("c", "after")));
-
-    assertThat(withinCycles(uses)).containsExactlyInAnyOrderElementsOf(cycle);
-  }
-
-  /** Returns each package with each other one that it uses. */
-  private static Set<List<String>> uses() {
-    var uses = new HashSet<List<String>>();
-    for (var type : STARTER) {
-      for (var dependency : type.getDirectDependenciesFromSelf()) {
-        uses.add(List.of(part(type), part(dependency.getTargetClass())));
+  void importsPointDown() {
+    var rule = layeredArchitecture().consideringOnlyDependenciesInLayers();
+    var below = new ArrayList<String>();
+    for (var floor : FLOORS) {
+      var packages = floor.isEmpty() ? features() : floor;
+      var usable = new ArrayList<>(below);
+      if (floor.equals(API) || floor.equals(SHARED)) {
+        usable.addAll(packages);
       }
+      for (var name : packages) {
+        rule = rule.layer(name).definedBy(ROOT + name);
+      }
+      for (var name : packages) {
+        rule = rule.whereLayer(name).mayOnlyAccessLayers(usable.toArray(String[]::new));
+      }
+      below.addAll(packages);
     }
-    uses.removeIf(use -> use.get(0).equals(use.get(1)));
-    return uses;
+    rule.ignoreDependency(ENTRY, alwaysTrue())
+        .ensureAllClassesAreContainedInArchitecture()
+        .check(SPRING_MODULES);
   }
 
-  /** Drops the uses that begin or end a chain, until only cycles are left. */
-  private static Set<List<String>> withinCycles(Set<List<String>> uses) {
-    var users = uses.stream().map(use -> use.get(0)).collect(toSet());
-    var used = uses.stream().map(use -> use.get(1)).collect(toSet());
-    var inner =
-        uses.stream()
-            .filter(use -> used.contains(use.get(0)) && users.contains(use.get(1)))
-            .collect(toSet());
-    return inner.equals(uses) ? uses : withinCycles(inner);
+  private static List<String> features() {
+    return SPRING_MODULES.stream()
+        .map(type -> type.getPackageName().substring(ROOT.length()))
+        .distinct()
+        .filter(name -> name.matches("internal\\.\\w+"))
+        .filter(name -> FLOORS.stream().noneMatch(floor -> floor.contains(name)))
+        .toList();
   }
 
-  /** Returns the type's package, to the second level below the starter's. */
-  private static String part(JavaClass type) {
-    return type.getPackageName()
-        .replaceFirst("^io\\.memberlist\\.spring\\.(\\w+(\\.\\w+)?).*", "$1");
-  }
-
-  private static String[] packagesOfFeaturesExcept(String feature) {
-    return FEATURES.stream()
-        .filter(other -> !other.equals(feature))
-        .map(other -> INTERNAL + other + "..")
-        .toArray(String[]::new);
+  @Test
+  void packagesFormNoCycle() {
+    slices()
+        .matching(ROOT + "(**)")
+        .should()
+        .beFreeOfCycles()
+        .ignoreDependency(ENTRY, alwaysTrue())
+        .check(SPRING_MODULES);
   }
 }

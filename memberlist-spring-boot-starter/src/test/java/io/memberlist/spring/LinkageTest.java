@@ -24,10 +24,10 @@ class LinkageTest {
   /** The beginnings of findings in code that conditions keep from running on Spring Boot 3.5. */
   private static final List<String> ONLY_ON_BOOT_4 =
       List.of(
-          "autoconfigure.cluster.MemberlistCacheEvictionAutoConfiguration$Caches$Meters ",
-          "autoconfigure.health.",
-          "internal.health.HealthGroups$Boot4 ",
-          "internal.lifecycle.TestPauseListener ",
+          "internal.cache.MemberlistCacheEvictionAutoConfiguration$Caches$Meters ",
+          "internal.actuate.MemberlistHealth",
+          "internal.node.HealthGroups$Boot4 ",
+          "internal.node.TestPauseListener ",
           "test.PausedClusterListener ");
 
   private static final List<String> ONLY_ON_BOOT_3 = List.of("internal.boot3.");

@@ -1,6 +1,7 @@
 package io.memberlist.test;
 
 import io.memberlist.Config;
+import io.memberlist.test.internal.Views;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

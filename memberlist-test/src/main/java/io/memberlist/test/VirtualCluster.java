@@ -2,6 +2,7 @@ package io.memberlist.test;
 
 import io.memberlist.Config;
 import io.memberlist.simulator.SimCluster;
+import io.memberlist.test.internal.Views;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -12,9 +12,7 @@
  * {@link io.memberlist.test.ClusterNode}, which is a {@link io.memberlist.test.VirtualNode} or a
  * {@link io.memberlist.test.RealNode}. The {@link io.memberlist.test.EventHistory} records every
  * membership event as a {@link io.memberlist.test.Notice}. A failed test carries a {@link
- * io.memberlist.test.ClusterReport} that says how to repeat the run. Without JUnit, {@link
- * io.memberlist.test.Seeds} chooses the random seed and {@link io.memberlist.test.FailureReport}
- * formats that report.
+ * io.memberlist.test.ClusterReport} that says how to repeat the run.
  */
 @NullMarked
 package io.memberlist.test;

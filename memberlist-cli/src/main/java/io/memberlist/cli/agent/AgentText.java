@@ -1,7 +1,7 @@
 package io.memberlist.cli.agent;
 
 import io.memberlist.Node;
-import io.memberlist.UntrustedText;
+import io.memberlist.internal.UntrustedText;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -36,7 +36,6 @@ final class ClusterRun {
   private final AtomicInteger joinErrors = new AtomicInteger();
   private final Json json = Json.object();
 
-  @SuppressWarnings("deprecation") // --network memory uses the deprecated MockNetwork.
   ClusterRun(ClusterCommand.Settings settings, Consumer<String> progress) {
     this.settings = settings;
     this.progress = progress;

@@ -1,6 +1,6 @@
 package io.memberlist.cli.table;
 
-import io.memberlist.UntrustedText;
+import io.memberlist.internal.UntrustedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

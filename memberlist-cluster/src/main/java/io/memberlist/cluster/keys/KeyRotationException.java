@@ -1,6 +1,6 @@
 package io.memberlist.cluster.keys;
 
-import static io.memberlist.UntrustedText.escape;
+import static io.memberlist.internal.UntrustedText.escape;
 
 import java.util.Collections;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.memberlist.internal.codec;
 
-import io.memberlist.UntrustedText;
+import io.memberlist.internal.UntrustedText;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.BodySchema;
 import io.memberlist.internal.wire.MalformedMessageException;

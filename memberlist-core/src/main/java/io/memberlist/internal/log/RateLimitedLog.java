@@ -1,6 +1,6 @@
 package io.memberlist.internal.log;
 
-import io.memberlist.UntrustedText;
+import io.memberlist.internal.UntrustedText;
 import io.memberlist.internal.guard.AsyncLog;
 import io.memberlist.internal.log.LogEvent.Level;
 import java.util.EnumMap;

@@ -1,7 +1,5 @@
 package io.memberlist.internal.node;
 
-import io.memberlist.JoinProgress;
-
 /**
  * Lets the live page ask the starter how the join is going. A bean of the type {@code Supplier}
  * would be taken for one of the application's functions by Spring Cloud Stream.

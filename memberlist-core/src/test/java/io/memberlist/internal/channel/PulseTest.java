@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.Problem;
-import io.memberlist.channel.Ticking;
+import io.memberlist.internal.Ticking;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

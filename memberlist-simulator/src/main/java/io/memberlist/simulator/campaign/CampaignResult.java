@@ -1,6 +1,5 @@
 package io.memberlist.simulator.campaign;
 
-import io.memberlist.Internal;
 import io.memberlist.simulator.check.Coverage;
 import java.time.Duration;
 import java.util.Map;
@@ -19,9 +18,7 @@ import java.util.Map;
  * @param falseDeathsByRule living members that were declared dead, once per member and fault, by
  *     rule
  * @param coverage the situations that the run exercised
- * @hidden
  */
-@Internal
 public record CampaignResult(
     long seed,
     int nodes,

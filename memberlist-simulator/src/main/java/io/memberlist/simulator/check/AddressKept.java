@@ -1,14 +1,8 @@
 package io.memberlist.simulator.check;
 
-import io.memberlist.Internal;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks that the address of an alive or suspect node never changes.
- *
- * @hidden
- */
-@Internal
+/** Checks that the address of an alive or suspect node never changes. */
 public final class AddressKept implements Invariant {
 
   @Override

@@ -1,17 +1,11 @@
 package io.memberlist.simulator.check;
 
-import io.memberlist.Internal;
 import io.memberlist.NodeState;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks that a node leaks no records, queued broadcasts, suspicions or timers.
- *
- * @hidden
- */
-@Internal
+/** Checks that a node leaks no records, queued broadcasts, suspicions or timers. */
 public final class Bounds implements Invariant {
 
   /**

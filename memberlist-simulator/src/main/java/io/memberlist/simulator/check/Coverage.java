@@ -1,6 +1,5 @@
 package io.memberlist.simulator.check;
 
-import io.memberlist.Internal;
 import io.memberlist.NodeState;
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.core.MemberEvent.Kind;
@@ -12,19 +11,10 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Counts the situations that a run has exercised, because a run without any proves nothing.
- *
- * @hidden
- */
-@Internal
+/** Counts the situations that a run has exercised, because a run without any proves nothing. */
 public final class Coverage implements NodeObserver {
 
-  /**
-   * A situation that a run can exercise.
-   *
-   * @hidden
-   */
+  /** A situation that a run can exercise. */
   public enum Met {
     SUSPICION,
     REFUTATION,

@@ -1,6 +1,5 @@
 package io.memberlist.simulator.check;
 
-import io.memberlist.Internal;
 import io.memberlist.internal.core.MemberEvent;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,10 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that the events about each node come in order (join, updates, leave), and that replaying
  * them yields the member list.
- *
- * @hidden
  */
-@Internal
 public final class EventsTellTheTable implements Invariant {
 
   private final Map<String, Set<String>> membersByEvents = new HashMap<>();

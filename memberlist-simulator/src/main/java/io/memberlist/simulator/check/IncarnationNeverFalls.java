@@ -1,15 +1,11 @@
 package io.memberlist.simulator.check;
 
-import io.memberlist.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a record's incarnation never decreases, unless the record was pruned in between or
  * its address changed.
- *
- * @hidden
  */
-@Internal
 public final class IncarnationNeverFalls implements Invariant {
 
   @Override

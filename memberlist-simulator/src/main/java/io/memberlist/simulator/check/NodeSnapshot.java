@@ -1,6 +1,5 @@
 package io.memberlist.simulator.check;
 
-import io.memberlist.Internal;
 import io.memberlist.simulator.node.SimNode;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -18,9 +17,7 @@ import java.util.Map;
  * @param queued the number of queued broadcasts
  * @param timers the number of pending timers
  * @param awaitedAcks the number of pings that await an ack
- * @hidden
  */
-@Internal
 public record NodeSnapshot(
     String name,
     int life,

@@ -1,6 +1,5 @@
 package io.memberlist.simulator.check;
 
-import io.memberlist.Internal;
 import io.memberlist.NodeState;
 import io.memberlist.internal.table.NodeInfo;
 import io.memberlist.internal.wire.NodeAddress;
@@ -15,10 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Checks that every alive record matches an announcement of that node in incarnation, address,
  * metadata and versions, and that a node never reuses an incarnation for different data until it
  * restarts. This holds only if corrupted packets are detected.
- *
- * @hidden
  */
-@Internal
 public final class NothingInvented implements Invariant {
 
   private record Announced(int session, NodeInfo info) {}

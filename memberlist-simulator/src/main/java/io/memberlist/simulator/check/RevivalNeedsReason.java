@@ -1,16 +1,12 @@
 package io.memberlist.simulator.check;
 
-import io.memberlist.Internal;
 import io.memberlist.NodeState;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a dead or left node becomes alive only with a newer incarnation, or at another
  * address that may reclaim its name.
- *
- * @hidden
  */
-@Internal
 public final class RevivalNeedsReason implements Invariant {
 
   @Override

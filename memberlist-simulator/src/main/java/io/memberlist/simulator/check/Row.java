@@ -1,6 +1,5 @@
 package io.memberlist.simulator.check;
 
-import io.memberlist.Internal;
 import io.memberlist.NodeState;
 import io.memberlist.internal.table.NodeInfo;
 
@@ -9,9 +8,7 @@ import io.memberlist.internal.table.NodeInfo;
  *
  * @param info the announced name, address, metadata and versions
  * @param incarnation the incarnation, unsigned
- * @hidden
  */
-@Internal
 public record Row(NodeInfo info, NodeState state, int incarnation) {
 
   boolean isMember() {

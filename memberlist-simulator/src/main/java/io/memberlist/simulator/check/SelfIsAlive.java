@@ -1,15 +1,11 @@
 package io.memberlist.simulator.check;
 
-import io.memberlist.Internal;
 import io.memberlist.NodeState;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a node sees itself as alive until it leaves, and never lowers its own incarnation.
- *
- * @hidden
  */
-@Internal
 public final class SelfIsAlive implements Invariant {
 
   @Override

@@ -1,15 +1,10 @@
 package io.memberlist.simulator.network;
 
-import io.memberlist.Internal;
-
 /**
  * A rule on the gossip port between one endpoint and another. It applies to the packets that the
  * first one sends and to the streams that it dials. Streams dialled the other way pass, as the
  * replies do that a real rule lets through.
- *
- * @hidden
  */
-@Internal
 public enum Firewall {
   /** Drops everything, so connections time out. */
   DROP,

@@ -1,6 +1,5 @@
 package io.memberlist.simulator.network;
 
-import io.memberlist.Internal;
 import java.time.Duration;
 
 /**
@@ -17,9 +16,7 @@ import java.time.Duration;
  * @param streamRefusal the probability that a connection is refused
  * @param streamCut the probability that a request or response is truncated
  * @param streamLoss the probability that a connect in this direction times out
- * @hidden
  */
-@Internal
 public record LinkConditions(
     long minDelayNanos,
     long maxDelayNanos,

@@ -1,14 +1,8 @@
 package io.memberlist.simulator.network;
 
-import io.memberlist.Internal;
 import io.memberlist.internal.wire.NodeAddress;
 
-/**
- * A machine on the virtual network.
- *
- * @hidden
- */
-@Internal
+/** A machine on the virtual network. */
 public interface NetworkEndpoint {
 
   /** Returns the endpoint's number, which counts from 0 and survives a change of address. */

@@ -1,15 +1,11 @@
 package io.memberlist.simulator.network;
 
-import io.memberlist.Internal;
 import io.memberlist.internal.wire.NodeAddress;
 
 /**
  * Observes all network traffic. Endpoints are identified by number, and times are nanoseconds of
  * virtual time. Observers must not keep or modify the arrays.
- *
- * @hidden
  */
-@Internal
 public interface NetworkObserver {
 
   /** An endpoint sent a packet, the first {@code length} bytes of the buffer. */

@@ -1,13 +1,6 @@
 package io.memberlist.simulator.network;
 
-import io.memberlist.Internal;
-
-/**
- * The state of a TCP proxy in front of an endpoint, such as a sidecar. Packets bypass it.
- *
- * @hidden
- */
-@Internal
+/** The state of a TCP proxy in front of an endpoint, such as a sidecar. Packets bypass it. */
 public enum Proxy {
   /** There is no proxy. */
   NONE,

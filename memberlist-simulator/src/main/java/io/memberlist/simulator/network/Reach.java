@@ -1,13 +1,6 @@
 package io.memberlist.simulator.network;
 
-import io.memberlist.Internal;
-
-/**
- * How an endpoint responds to a connect.
- *
- * @hidden
- */
-@Internal
+/** How an endpoint responds to a connect. */
 public enum Reach {
   /** A process listens. */
   LISTENING,

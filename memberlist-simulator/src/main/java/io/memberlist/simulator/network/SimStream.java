@@ -1,6 +1,5 @@
 package io.memberlist.simulator.network;
 
-import io.memberlist.Internal;
 import io.memberlist.internal.wire.KeepAlive;
 import io.memberlist.internal.wire.NodeAddress;
 import java.util.Arrays;
@@ -13,10 +12,7 @@ import org.jspecify.annotations.Nullable;
  * three one-way trips, and each direction of data takes one more. Lost packets add the waits of a
  * {@link Transfer}. As on a real network, a cut shows only as silence until the deadline. With
  * {@link KeepAlive}, a further instance continues the connection, after a handshake of two trips.
- *
- * @hidden
  */
-@Internal
 public final class SimStream {
 
   private final SimNetwork network;

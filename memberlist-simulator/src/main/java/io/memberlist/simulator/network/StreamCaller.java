@@ -1,13 +1,6 @@
 package io.memberlist.simulator.network;
 
-import io.memberlist.Internal;
-
-/**
- * The dialling side of a stream; each stream ends with exactly one of the last three calls.
- *
- * @hidden
- */
-@Internal
+/** The dialling side of a stream; each stream ends with exactly one of the last three calls. */
 public interface StreamCaller {
 
   /** Called when the connection is established, so that the caller can {@link SimStream#write}. */

@@ -1,13 +1,6 @@
 package io.memberlist.simulator.network;
 
-import io.memberlist.Internal;
-
-/**
- * The reason why a stream failed.
- *
- * @hidden
- */
-@Internal
+/** The reason why a stream failed. */
 public enum StreamFailure {
   /** The connection was refused. */
   REFUSED,

@@ -1,6 +1,5 @@
 package io.memberlist.simulator.node;
 
-import io.memberlist.Internal;
 import java.time.Duration;
 
 /**
@@ -12,9 +11,7 @@ import java.time.Duration;
  * @param handlerNanos how long the application's message handler takes
  * @param clockStart the first reading of the node's monotonic clock, which may be any value
  * @param driftPartsPerBillion how much faster than virtual time that clock runs
- * @hidden
  */
-@Internal
 public record Behaviour(
     long processingNanos,
     int receiveBuffer,

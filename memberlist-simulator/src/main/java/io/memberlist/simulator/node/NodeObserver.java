@@ -1,15 +1,9 @@
 package io.memberlist.simulator.node;
 
-import io.memberlist.Internal;
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.log.LogEvent;
 
-/**
- * Observes the nodes of a run. Times are nanoseconds of virtual time.
- *
- * @hidden
- */
-@Internal
+/** Observes the nodes of a run. Times are nanoseconds of virtual time. */
 public interface NodeObserver {
 
   /** Called for each membership event, before the node's delegate receives it. */

@@ -1,16 +1,10 @@
 package io.memberlist.simulator.node;
 
-import io.memberlist.Internal;
 import io.memberlist.JoinResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The handle of a simulated node's join.
- *
- * @hidden
- */
-@Internal
+/** The handle of a simulated node's join. */
 public final class SimJoin {
 
   private @Nullable JoinResult result;

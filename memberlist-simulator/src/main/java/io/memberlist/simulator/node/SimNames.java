@@ -1,6 +1,5 @@
 package io.memberlist.simulator.node;
 
-import io.memberlist.Internal;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.net.Resolver;
 import io.memberlist.internal.wire.NodeAddress;
@@ -11,12 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The name server of the virtual network. Its entries can change during a run.
- *
- * @hidden
- */
-@Internal
+/** The name server of the virtual network. Its entries can change during a run. */
 public final class SimNames implements Resolver {
 
   private final Map<String, List<NodeAddress>> hosts = new HashMap<>();

@@ -1,14 +1,8 @@
 package io.memberlist.simulator.node;
 
-import io.memberlist.Internal;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The handle of an operation that takes virtual time, such as a leave or a push/pull.
- *
- * @hidden
- */
-@Internal
+/** The handle of an operation that takes virtual time, such as a leave or a push/pull. */
 public final class SimOperation {
 
   private long endedAt = -1;

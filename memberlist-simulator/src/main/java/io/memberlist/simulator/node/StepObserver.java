@@ -1,13 +1,6 @@
 package io.memberlist.simulator.node;
 
-import io.memberlist.Internal;
-
-/**
- * Observes nodes after every input. It is a separate interface because steps are very frequent.
- *
- * @hidden
- */
-@Internal
+/** Observes nodes after every input. It is a separate interface because steps are very frequent. */
 @FunctionalInterface
 public interface StepObserver extends NodeObserver {
 

@@ -1,6 +1,5 @@
 package io.memberlist.simulator.node;
 
-import io.memberlist.Internal;
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.log.LogEvent;
@@ -15,12 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The environment that the nodes of a run share: clock, network, host names and observers.
- *
- * @hidden
- */
-@Internal
+/** The environment that the nodes of a run share: clock, network, host names and observers. */
 public final class World {
 
   private static final Duration FOREVER = Duration.ofDays(3650);

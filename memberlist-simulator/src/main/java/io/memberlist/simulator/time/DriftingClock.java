@@ -1,13 +1,6 @@
 package io.memberlist.simulator.time;
 
-import io.memberlist.Internal;
-
-/**
- * A node's monotonic clock, which has an arbitrary origin and may run fast or slow.
- *
- * @hidden
- */
-@Internal
+/** A node's monotonic clock, which has an arbitrary origin and may run fast or slow. */
 public final class DriftingClock {
 
   private static final long BILLION = 1_000_000_000;

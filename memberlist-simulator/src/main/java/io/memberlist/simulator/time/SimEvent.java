@@ -1,13 +1,6 @@
 package io.memberlist.simulator.time;
 
-import io.memberlist.Internal;
-
-/**
- * An action at a virtual time. An event must not be scheduled again while it is pending.
- *
- * @hidden
- */
-@Internal
+/** An action at a virtual time. An event must not be scheduled again while it is pending. */
 public abstract class SimEvent {
 
   long at;

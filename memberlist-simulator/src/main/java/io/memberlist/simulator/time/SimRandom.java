@@ -1,16 +1,12 @@
 package io.memberlist.simulator.time;
 
-import io.memberlist.Internal;
 import java.util.random.RandomGenerator;
 
 /**
  * A SplitMix64 generator. It derives bounded values itself, so that a seed gives the same values on
  * every Java version. Each node and the network have their own stream, so adding a node does not
  * change the values that the others draw.
- *
- * @hidden
  */
-@Internal
 public final class SimRandom implements RandomGenerator {
 
   private static final long GAMMA = 0x9e3779b97f4a7c15L;

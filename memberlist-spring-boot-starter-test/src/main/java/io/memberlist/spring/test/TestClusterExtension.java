@@ -1,8 +1,8 @@
 package io.memberlist.spring.test;
 
 import io.memberlist.test.ClusterReport;
-import io.memberlist.test.FailureReport;
 import io.memberlist.test.VirtualCluster;
+import io.memberlist.test.internal.FailureReport;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;

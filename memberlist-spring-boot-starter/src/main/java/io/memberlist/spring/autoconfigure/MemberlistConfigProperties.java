@@ -1,7 +1,7 @@
 package io.memberlist.spring.autoconfigure;
 
 import io.memberlist.Config;
-import io.memberlist.SettingText;
+import io.memberlist.internal.text.SettingText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +23,7 @@ public abstract class MemberlistConfigProperties {
   /**
    * Strips the whitespace and quotes that files and environment variables tend to add to a value.
    */
-  static @Nullable String plain(@Nullable String text) {
+  public static @Nullable String plain(@Nullable String text) {
     return text == null ? null : SettingText.plain(text);
   }
 

@@ -1,6 +1,6 @@
 package io.memberlist.spring.autoconfigure;
 
-import io.memberlist.SettingText;
+import io.memberlist.internal.text.SettingText;
 import io.memberlist.join.Backoff;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,7 +107,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
   }
 
   /** Returns whether keep-alive was set to true, as opposed to being true by default. */
-  boolean keepAliveRequested() {
+  public boolean keepAliveRequested() {
     return keepAliveRequested;
   }
 
@@ -266,7 +266,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
      * Returns the seeds exactly as configured, so that a malformed one can be reported with its
      * original index.
      */
-    List<String> typedSeeds() {
+    public List<String> typedSeeds() {
       return typedSeeds;
     }
 
@@ -324,7 +324,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
       /** Maximum number of attempts after the first one. Default: unlimited. */
       private @Nullable Long maxRetries;
 
-      Backoff toBackoff() {
+      public Backoff toBackoff() {
         return new Backoff(delay, multiplier, maxDelay, jitter);
       }
 

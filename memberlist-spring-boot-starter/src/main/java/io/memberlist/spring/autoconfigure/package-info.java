@@ -1,23 +1,16 @@
 /**
- * Auto-configuration of a node. Start at {@link
- * io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration}.
+ * Configures the node. {@link io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration} is
+ * the starter's entry.
  *
  * <ul>
- *   <li>{@link io.memberlist.spring.autoconfigure.MemberlistProperties}, its base class {@link
- *       io.memberlist.spring.autoconfigure.MemberlistConfigProperties}, and {@link
- *       io.memberlist.spring.autoconfigure.MemberlistDiscoveryProperties} hold the properties.
+ *   <li>{@link io.memberlist.spring.autoconfigure.MemberlistProperties} and its base class {@link
+ *       io.memberlist.spring.autoconfigure.MemberlistConfigProperties} hold the node's properties.
  *   <li>Define a {@link io.memberlist.spring.autoconfigure.MemberlistConfigCustomizer}, {@link
  *       io.memberlist.spring.autoconfigure.MemberlistConnectionDetails} or {@link
  *       io.memberlist.spring.autoconfigure.SeedProvider} bean to configure the node in code.
- *   <li>Inject {@link io.memberlist.spring.autoconfigure.NodeTags} to change tags at runtime,
- *       {@link io.memberlist.spring.autoconfigure.MemberlistLifecycle} and {@link
- *       io.memberlist.spring.autoconfigure.MemberlistShutdownLifecycle} to start and stop the node
- *       yourself, and {@link io.memberlist.spring.autoconfigure.MemberlistEventPublisher} to wait
- *       for the delivery of events.
- *   <li>Among other exceptions, a failed start can throw {@link
- *       io.memberlist.spring.autoconfigure.InvalidMemberlistPropertyException}, {@link
- *       io.memberlist.spring.autoconfigure.InvalidMemberlistKeyException} or {@link
- *       io.memberlist.spring.autoconfigure.NotEnoughSeedsException}.
+ *   <li>Inject {@link io.memberlist.spring.autoconfigure.NodeTags} to change tags at runtime, and
+ *       {@link io.memberlist.spring.autoconfigure.MemberlistLifecycle} to start and stop the node
+ *       yourself.
  * </ul>
  */
 @NullMarked

@@ -4,8 +4,7 @@
  *
  * <p>Start at {@link io.memberlist.spring.cluster.ClusterEventPublisher} and {@link
  * io.memberlist.spring.cluster.MemberlistCoordinator}. A {@link
- * io.memberlist.spring.cluster.ClusterEventCodec} bean replaces the serialization of events. {@link
- * io.memberlist.spring.cluster.ClusterEvents} is the publisher's implementation.
+ * io.memberlist.spring.cluster.ClusterEventCodec} bean replaces the serialization of events.
  */
 @NullMarked
 package io.memberlist.spring.cluster;

@@ -2,7 +2,6 @@ package io.memberlist.spring.internal;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
-import io.memberlist.spring.discovery.ServiceTags;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;

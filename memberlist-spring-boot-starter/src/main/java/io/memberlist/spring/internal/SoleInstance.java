@@ -1,7 +1,6 @@
 package io.memberlist.spring.internal;
 
 import io.memberlist.Memberlist;
-import io.memberlist.spring.internal.config.TestMode;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 

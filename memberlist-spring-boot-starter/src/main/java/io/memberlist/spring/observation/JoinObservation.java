@@ -8,7 +8,7 @@ import io.micrometer.observation.ObservationConvention;
 public final class JoinObservation {
 
   /** The default convention, used unless there is a convention bean or a global convention. */
-  static final Convention DEFAULT_CONVENTION = new Convention() {};
+  public static final Convention DEFAULT_CONVENTION = new Convention() {};
 
   private JoinObservation() {}
 
@@ -17,7 +17,7 @@ public final class JoinObservation {
 
     private final int attempt;
 
-    Context(int attempt) {
+    public Context(int attempt) {
       this.attempt = attempt;
     }
 

@@ -8,14 +8,14 @@ import io.micrometer.observation.ObservationConvention;
 public final class LeaveObservation {
 
   /** The default convention, used unless there is a convention bean or a global convention. */
-  static final Convention DEFAULT_CONVENTION = new Convention() {};
+  public static final Convention DEFAULT_CONVENTION = new Convention() {};
 
   private LeaveObservation() {}
 
   /** The context of a leave. */
   public static final class Context extends Observation.Context {
 
-    Context() {}
+    public Context() {}
   }
 
   /** Defines the observation's name and key values. A bean of this type replaces the default. */

@@ -8,7 +8,7 @@ import io.micrometer.observation.ObservationConvention;
 public final class SendObservation {
 
   /** The default convention, used unless there is a convention bean or a global convention. */
-  static final Convention DEFAULT_CONVENTION = new Convention() {};
+  public static final Convention DEFAULT_CONVENTION = new Convention() {};
 
   private SendObservation() {}
 
@@ -17,7 +17,7 @@ public final class SendObservation {
 
     private final String target;
 
-    Context(String target) {
+    public Context(String target) {
       this.target = target;
     }
 

@@ -4,9 +4,7 @@
  * <p>A request is a {@link io.memberlist.spring.request.Question} that {@link
  * io.memberlist.spring.request.ClusterRequest} names. {@link
  * io.memberlist.spring.request.ClusterRequests} sends it, and a {@link
- * io.memberlist.spring.request.ClusterRequestHandler} answers it. {@link
- * io.memberlist.spring.request.MemberlistRequestsAutoConfiguration} creates the beans, with the
- * limits in {@link io.memberlist.spring.request.MemberlistRequestsProperties}.
+ * io.memberlist.spring.request.ClusterRequestHandler} answers it.
  */
 @NullMarked
 package io.memberlist.spring.request;

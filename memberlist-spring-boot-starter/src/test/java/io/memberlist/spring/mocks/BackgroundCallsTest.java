@@ -6,9 +6,9 @@ import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.Mockito.mock;
 
 import io.memberlist.Memberlist;
-import io.memberlist.spring.autoconfigure.MemberlistEventPublisher;
-import io.memberlist.spring.autoconfigure.NodeDecorator;
 import io.memberlist.spring.event.NodeUpdatedEvent;
+import io.memberlist.spring.internal.node.MemberlistEventPublisher;
+import io.memberlist.spring.internal.node.NodeDecorator;
 import io.memberlist.spring.test.TestApplication;
 import java.time.Duration;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Node;
 import io.memberlist.NodeState;
-import io.memberlist.spring.ui.Recorders;
-import io.memberlist.spring.ui.ViewRecorder;
+import io.memberlist.spring.internal.ui.Recorders;
+import io.memberlist.spring.internal.ui.ViewRecorder;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.memberlist.sample.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import io.memberlist.spring.ui.Recorders;
-import io.memberlist.spring.ui.UiHub;
+import io.memberlist.spring.internal.ui.Recorders;
+import io.memberlist.spring.internal.ui.UiHub;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

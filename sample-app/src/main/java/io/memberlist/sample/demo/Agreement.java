@@ -1,7 +1,7 @@
 package io.memberlist.sample.demo;
 
-import io.memberlist.spring.ui.ClusterViews;
-import io.memberlist.spring.ui.ClusterViews.View;
+import io.memberlist.spring.internal.ui.ClusterViews;
+import io.memberlist.spring.internal.ui.ClusterViews.View;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

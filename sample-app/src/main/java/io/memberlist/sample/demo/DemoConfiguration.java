@@ -7,7 +7,7 @@ import io.memberlist.sample.PriceList;
 import io.memberlist.sample.SampleProperties;
 import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
-import io.memberlist.spring.ui.Recorders;
+import io.memberlist.spring.internal.ui.Recorders;
 import io.memberlist.transport.NetTransport;
 import io.memberlist.transport.TransportFactory;
 import org.slf4j.Logger;

@@ -2,9 +2,9 @@ package io.memberlist.sample.demo;
 
 import io.memberlist.cluster.Ownership;
 import io.memberlist.sample.ShardController;
-import io.memberlist.spring.ui.ClusterViews;
-import io.memberlist.spring.ui.Recorders;
-import io.memberlist.spring.ui.ShardTable;
+import io.memberlist.spring.internal.ui.ClusterViews;
+import io.memberlist.spring.internal.ui.Recorders;
+import io.memberlist.spring.internal.ui.ShardTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

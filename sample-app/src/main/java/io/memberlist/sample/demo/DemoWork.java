@@ -2,7 +2,7 @@ package io.memberlist.sample.demo;
 
 import io.memberlist.cluster.Job;
 import io.memberlist.sample.PriceList;
-import io.memberlist.spring.ui.Recorders;
+import io.memberlist.spring.internal.ui.Recorders;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

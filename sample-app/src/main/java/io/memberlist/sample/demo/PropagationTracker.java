@@ -1,9 +1,9 @@
 package io.memberlist.sample.demo;
 
 import io.memberlist.Node;
-import io.memberlist.spring.ui.ClusterViews;
-import io.memberlist.spring.ui.Recorders;
-import io.memberlist.spring.ui.ViewRecorder;
+import io.memberlist.spring.internal.ui.ClusterViews;
+import io.memberlist.spring.internal.ui.Recorders;
+import io.memberlist.spring.internal.ui.ViewRecorder;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
-import io.memberlist.spring.ui.ClusterViews;
+import io.memberlist.spring.internal.ui.ClusterViews;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Every public type of a published module is either documented for users or marked internal. */
+/** Every public type of a promised module is documented for users, or in an internal package. */
 class DeclaredApiTest {
 
   private static final Path ROOT = Path.of("..", "..");
@@ -21,25 +21,11 @@ class DeclaredApiTest {
   private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`]+`");
   private static final Pattern INTERNAL_PACKAGE = Pattern.compile("(?m)^package .*\\.internal\\b");
   private static final Pattern PUBLIC = Pattern.compile("(?m)^public ");
-  private static final Pattern DECLARATION =
-      Pattern.compile("(?m)^ *(public|protected) ([a-z-]+ )*(class|record|enum|@?interface) ");
-  private static final Pattern HIDDEN = Pattern.compile("(?m)^ +\\* @hidden\\b");
-  private static final Pattern INTERNAL = Pattern.compile("(?m)^@Internal$");
 
   private static final List<Type> TYPES = new ArrayList<>();
 
   /** A top-level type. Nested types share the status of the type that encloses them. */
   private record Type(Path file, String source, String packageJavadoc) {
-
-    boolean internal() {
-      return INTERNAL.matcher(source).find();
-    }
-
-    /** Javadoc hides neither a type for its annotation, nor a nested type for its parent's tag. */
-    boolean hasTheRightHiddenTags() {
-      long expected = internal() ? DECLARATION.matcher(source).results().count() : 0;
-      return HIDDEN.matcher(source).results().count() == expected;
-    }
 
     boolean isNamedIn(String text) {
       var name = file.getFileName().toString().replace(".java", "");
@@ -52,7 +38,8 @@ class DeclaredApiTest {
     var bom = Files.readString(ROOT.resolve("memberlist-bom/pom.xml"));
     for (var module : MODULE.matcher(bom).results().map(match -> match.group(1)).toList()) {
       var sources = ROOT.resolve(module).resolve("src/main/java");
-      if (Files.isDirectory(sources)) {
+      // Nothing of the simulator is promised.
+      if (Files.isDirectory(sources) && !module.equals("memberlist-simulator")) {
         try (var files = Files.walk(sources)) {
           for (var file : files.filter(Files::isRegularFile).toList()) {
             read(file);
@@ -88,7 +75,7 @@ class DeclaredApiTest {
     var manual = codeInTheManual();
 
     assertThat(TYPES)
-        .filteredOn(type -> !type.internal() && !type.isNamedIn(type.packageJavadoc() + manual))
+        .filteredOn(type -> !type.isNamedIn(type.packageJavadoc() + manual))
         .extracting(Type::file)
         .as(
             "Say in the manual or in package-info.java what these types are for. If they are not"
@@ -97,11 +84,12 @@ class DeclaredApiTest {
   }
 
   @Test
-  void exactlyTheInternalTypesAreLeftOutOfTheJavadoc() {
+  void noTypeIsHiddenFromUsersInPlace() {
     assertThat(TYPES)
-        .filteredOn(type -> !type.hasTheRightHiddenTags())
+        .filteredOn(
+            type -> type.source().contains("@hidden") || type.source().contains("@Internal"))
         .extracting(Type::file)
-        .as("Only @Internal types and their nested public types have the tag @hidden, each once")
+        .as("Move these types to an internal package")
         .isEmpty();
   }
 }

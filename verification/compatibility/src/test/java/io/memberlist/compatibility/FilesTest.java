@@ -3,9 +3,9 @@ package io.memberlist.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
-import io.memberlist.SettingText;
+import io.memberlist.internal.text.SettingText;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.autoconfigure.Seeds;
+import io.memberlist.spring.internal.node.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

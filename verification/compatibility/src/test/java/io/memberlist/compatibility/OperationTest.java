@@ -3,8 +3,8 @@ package io.memberlist.compatibility;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Memberlist;
-import io.memberlist.spring.autoconfigure.actuate.MemberlistEndpoint;
-import io.memberlist.spring.autoconfigure.actuate.OperationDescriptors;
+import io.memberlist.spring.internal.actuate.MemberlistEndpoint;
+import io.memberlist.spring.internal.actuate.OperationDescriptors;
 import io.memberlist.spring.request.ClusterRequests;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;

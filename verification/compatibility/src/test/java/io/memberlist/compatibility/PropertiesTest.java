@@ -28,7 +28,9 @@ class PropertiesTest {
       for (var property : properties(text)) {
         var name = property.get("name").toString();
         if (name.matches("(management\\..*)?memberlist\\..*")) {
-          today.put(name, List.of(property.get("type").toString(), defaultOf(property)));
+          // Our enums may move, because a configuration names only their constants.
+          var type = property.get("type").toString().replaceAll("^io\\.memberlist\\..*\\$", "");
+          today.put(name, List.of(type, defaultOf(property)));
         }
       }
     }

@@ -3,7 +3,7 @@ package io.memberlist.manual;
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.cluster.CacheClearedEvent;
-import io.memberlist.spring.cluster.CacheEvictions;
+import io.memberlist.spring.internal.cache.CacheEvictions;
 import io.memberlist.test.VirtualCluster;
 import io.memberlist.test.VirtualNode;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.manual.CachingShop.Instance;
 import io.memberlist.manual.CachingShop.Kind;
-import io.memberlist.spring.cluster.CacheEvictions;
+import io.memberlist.spring.internal.cache.CacheEvictions;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;

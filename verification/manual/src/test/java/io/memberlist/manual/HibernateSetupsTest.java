@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider;
-import io.memberlist.spring.cluster.CacheEvictions;
+import io.memberlist.spring.internal.cache.CacheEvictions;
 import io.memberlist.spring.internal.cache.UnsharedCaches;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;

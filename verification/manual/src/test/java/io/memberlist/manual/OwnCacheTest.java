@@ -8,7 +8,7 @@ import static org.springframework.test.util.ReflectionTestUtils.invokeMethod;
 import com.github.benmanes.caffeine.cache.Cache;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
+import io.memberlist.spring.internal.events.MemberlistClusterEventsAutoConfiguration;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;

@@ -9,10 +9,10 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEvent;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.cluster.ReactiveClusterEventPublisher;
+import io.memberlist.spring.internal.events.MemberlistClusterEventsAutoConfiguration;
 import io.r2dbc.h2.CloseableConnectionFactory;
 import io.r2dbc.h2.H2Connection;
 import io.r2dbc.h2.H2ConnectionFactory;

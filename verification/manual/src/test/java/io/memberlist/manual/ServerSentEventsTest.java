@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.internal.events.MemberlistClusterEventsAutoConfiguration;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.memberlist.cluster.internal.coordinator;
 
-import static io.memberlist.UntrustedText.escape;
+import static io.memberlist.internal.UntrustedText.escape;
 
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Waiting;

@@ -1,6 +1,6 @@
 package io.memberlist.cluster.internal.coordinator;
 
-import static io.memberlist.UntrustedText.escape;
+import static io.memberlist.internal.UntrustedText.escape;
 
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;

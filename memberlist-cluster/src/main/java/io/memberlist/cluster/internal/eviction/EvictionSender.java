@@ -1,10 +1,10 @@
 package io.memberlist.cluster.internal.eviction;
 
-import io.memberlist.UntrustedText;
 import io.memberlist.channel.Audience;
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.internal.eviction.CacheMessage.Evict;
 import io.memberlist.cluster.internal.eviction.CacheMessage.Id;
+import io.memberlist.internal.UntrustedText;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -3,13 +3,13 @@ package io.memberlist.cluster.internal.keys;
 import static io.memberlist.cluster.internal.keys.KeyHolder.log;
 
 import io.memberlist.Memberlist;
-import io.memberlist.UntrustedText;
 import io.memberlist.cluster.internal.keys.Step.Kind;
 import io.memberlist.cluster.internal.request.RequestChannel;
 import io.memberlist.cluster.keys.ClusterKeys;
 import io.memberlist.cluster.keys.KeyRotationException;
 import io.memberlist.cluster.request.Answer;
 import io.memberlist.cluster.request.Answers;
+import io.memberlist.internal.UntrustedText;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

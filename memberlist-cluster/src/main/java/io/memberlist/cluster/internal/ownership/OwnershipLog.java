@@ -1,6 +1,6 @@
 package io.memberlist.cluster.internal.ownership;
 
-import static io.memberlist.UntrustedText.escape;
+import static io.memberlist.internal.UntrustedText.escape;
 
 import io.memberlist.cluster.ManagedOwnership.Status;
 import io.memberlist.cluster.internal.ownership.ShardCounts.Conflict;

@@ -1,8 +1,8 @@
 package io.memberlist.cluster.internal.request;
 
-import io.memberlist.UntrustedText;
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.request.Requests.Counter;
+import io.memberlist.internal.UntrustedText;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

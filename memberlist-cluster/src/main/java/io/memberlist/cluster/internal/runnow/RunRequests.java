@@ -1,6 +1,6 @@
 package io.memberlist.cluster.internal.runnow;
 
-import static io.memberlist.UntrustedText.escape;
+import static io.memberlist.internal.UntrustedText.escape;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;

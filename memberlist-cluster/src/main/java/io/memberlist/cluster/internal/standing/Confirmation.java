@@ -3,7 +3,7 @@ package io.memberlist.cluster.internal.standing;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.memberlist.NodeState;
-import io.memberlist.UntrustedText;
+import io.memberlist.internal.UntrustedText;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

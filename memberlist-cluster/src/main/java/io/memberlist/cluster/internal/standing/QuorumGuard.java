@@ -3,7 +3,7 @@ package io.memberlist.cluster.internal.standing;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.channel.Channel;
-import io.memberlist.channel.Ticking;
+import io.memberlist.internal.Ticking;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.atomic.AtomicLong;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.Memberlist;
-import io.memberlist.spring.autoconfigure.InvalidMemberlistKeyException;
 import io.memberlist.spring.autoconfigure.MemberlistConfigCustomizer;
 import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.SeedProvider;
-import io.memberlist.spring.autoconfigure.Seeds;
-import io.memberlist.spring.internal.config.TestMode;
+import io.memberlist.spring.internal.InvalidMemberlistKeyException;
+import io.memberlist.spring.internal.TestMode;
+import io.memberlist.spring.internal.node.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,6 @@
 /**
- * Seeds from the application's database: each instance keeps its address in one table.
- *
- * <p>{@link io.memberlist.spring.autoconfigure.jdbc.MemberlistJdbcProperties} has the settings, and
- * {@link io.memberlist.spring.autoconfigure.jdbc.MemberlistDataSource} chooses among several data
- * sources. Start at {@link
- * io.memberlist.spring.autoconfigure.jdbc.MemberlistJdbcAutoConfiguration}.
+ * {@link io.memberlist.spring.autoconfigure.jdbc.MemberlistDataSource} chooses the data source for
+ * the table of seeds. The table is defined in {@code schema.sql}, beside it.
  */
 @NullMarked
 package io.memberlist.spring.autoconfigure.jdbc;

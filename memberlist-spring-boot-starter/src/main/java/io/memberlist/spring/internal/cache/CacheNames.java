@@ -1,6 +1,6 @@
 package io.memberlist.spring.internal.cache;
 
-import io.memberlist.SettingText;
+import io.memberlist.internal.text.SettingText;
 import io.memberlist.spring.internal.config.NameLists;
 import io.memberlist.spring.internal.config.Spelling;
 import java.lang.reflect.AnnotatedElement;

@@ -7,7 +7,7 @@ import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
 import io.memberlist.spring.cluster.CacheClearedEvent;
-import io.memberlist.spring.internal.caller.EveryInstance;
+import io.memberlist.spring.internal.EveryInstance;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.memberlist.spring.internal.cache;
 
-import io.memberlist.spring.internal.caller.EveryInstance;
+import io.memberlist.spring.internal.EveryInstance;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;

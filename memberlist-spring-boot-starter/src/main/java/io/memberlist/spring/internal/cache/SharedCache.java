@@ -1,8 +1,8 @@
 package io.memberlist.spring.internal.cache;
 
-import io.memberlist.UntrustedText;
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.KeyText;
+import io.memberlist.internal.UntrustedText;
 import io.memberlist.spring.internal.cache.Misses.Miss;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,10 +1,10 @@
 package io.memberlist.spring.internal.cache;
 
-import io.memberlist.UntrustedText;
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.KeyText;
 import io.memberlist.cluster.internal.eviction.LocalCaches;
-import io.memberlist.spring.internal.caller.EveryInstance;
+import io.memberlist.internal.UntrustedText;
+import io.memberlist.spring.internal.EveryInstance;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

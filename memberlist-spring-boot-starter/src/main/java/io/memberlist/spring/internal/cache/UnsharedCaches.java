@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.cache;
 
-import io.memberlist.spring.cluster.CacheEvictions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

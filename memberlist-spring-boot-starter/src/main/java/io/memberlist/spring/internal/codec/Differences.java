@@ -1,7 +1,6 @@
 package io.memberlist.spring.internal.codec;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.memberlist.spring.cluster.RecordClusterEventCodec;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

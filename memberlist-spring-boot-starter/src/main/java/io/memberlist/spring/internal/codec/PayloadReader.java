@@ -2,7 +2,6 @@ package io.memberlist.spring.internal.codec;
 
 import io.memberlist.cluster.internal.codec.UnreadableException;
 import io.memberlist.spring.cluster.ClusterEventCodec;
-import io.memberlist.spring.cluster.RecordClusterEventCodec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,6 @@ package io.memberlist.spring.internal.codec;
 
 import static org.springframework.core.annotation.MergedAnnotations.SearchStrategy.TYPE_HIERARCHY;
 
-import io.memberlist.spring.cluster.RecordClusterEventCodec;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;

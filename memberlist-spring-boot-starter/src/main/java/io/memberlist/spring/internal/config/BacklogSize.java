@@ -1,6 +1,6 @@
 package io.memberlist.spring.internal.config;
 
-import io.memberlist.DefaultBacklog;
+import io.memberlist.internal.DefaultBacklog;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;

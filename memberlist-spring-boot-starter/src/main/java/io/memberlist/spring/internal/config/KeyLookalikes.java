@@ -2,7 +2,7 @@ package io.memberlist.spring.internal.config;
 
 import io.memberlist.InvalidKeyException;
 import io.memberlist.Keyring;
-import io.memberlist.SettingText;
+import io.memberlist.internal.text.SettingText;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -2,11 +2,10 @@ package io.memberlist.spring.internal.config;
 
 import io.memberlist.InvalidKeyException;
 import io.memberlist.Keyring;
-import io.memberlist.SettingText;
-import io.memberlist.spring.autoconfigure.InvalidMemberlistKeyException;
-import io.memberlist.spring.autoconfigure.KeyringFile;
+import io.memberlist.internal.text.SettingText;
 import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.internal.InvalidMemberlistKeyException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.memberlist.spring.internal.config;
 
 import io.memberlist.ConfigException.Violation;
-import io.memberlist.SettingText;
+import io.memberlist.internal.text.SettingText;
 import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import java.util.ArrayList;

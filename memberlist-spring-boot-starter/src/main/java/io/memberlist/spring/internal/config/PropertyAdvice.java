@@ -1,6 +1,6 @@
 package io.memberlist.spring.internal.config;
 
-import io.memberlist.SettingText;
+import io.memberlist.internal.text.SettingText;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.memberlist.spring.internal.events;
 
-import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;

@@ -2,13 +2,11 @@ package io.memberlist.spring.internal.events;
 
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import io.memberlist.channel.Gap;
-import io.memberlist.spring.cluster.ClusterEventCounts;
-import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
-import io.memberlist.spring.cluster.ClusterEventTypes;
 import io.memberlist.spring.cluster.ClusterEventsMissedEvent;
 import io.memberlist.spring.cluster.ReceivedClusterEvent;
+import io.memberlist.spring.internal.EveryInstance;
 import io.memberlist.spring.internal.Traces;
-import io.memberlist.spring.internal.caller.EveryInstance;
+import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
 import io.micrometer.observation.Observation;
 import java.time.Instant;
 import java.util.Map;

@@ -1,8 +1,7 @@
 package io.memberlist.spring.internal.events;
 
-import io.memberlist.UntrustedText;
-import io.memberlist.spring.cluster.ClusterEventCounts;
-import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.internal.UntrustedText;
+import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

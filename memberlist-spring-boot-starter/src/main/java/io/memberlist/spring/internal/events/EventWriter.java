@@ -3,7 +3,6 @@ package io.memberlist.spring.internal.events;
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.internal.codec.TooLargeException;
 import io.memberlist.spring.cluster.ClusterEventCodec;
-import io.memberlist.spring.cluster.ClusterEventTypes;
 import io.memberlist.spring.internal.Traces;
 import io.memberlist.spring.internal.codec.Payload;
 import io.memberlist.spring.internal.codec.PayloadWriter;

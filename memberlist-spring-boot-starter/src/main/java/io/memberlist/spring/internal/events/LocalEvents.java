@@ -1,8 +1,8 @@
 package io.memberlist.spring.internal.events;
 
-import io.memberlist.DefaultBacklog;
 import io.memberlist.channel.Channel;
-import io.memberlist.spring.cluster.ClusterEventCounts.Outcome;
+import io.memberlist.internal.DefaultBacklog;
+import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;

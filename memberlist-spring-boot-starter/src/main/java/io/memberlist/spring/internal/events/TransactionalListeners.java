@@ -1,7 +1,6 @@
 package io.memberlist.spring.internal.events;
 
 import io.memberlist.spring.cluster.ClusterEvent;
-import io.memberlist.spring.cluster.ClusterEventTypes;
 import io.memberlist.spring.cluster.ClusterEventsMissedEvent;
 import io.memberlist.spring.cluster.ReceivedClusterEvent;
 import java.lang.reflect.Modifier;

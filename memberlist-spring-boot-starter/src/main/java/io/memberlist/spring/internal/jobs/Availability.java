@@ -1,6 +1,6 @@
 package io.memberlist.spring.internal.jobs;
 
-import io.memberlist.spring.autoconfigure.announce.ServiceAnnouncement;
+import io.memberlist.spring.internal.node.ServiceAnnouncement;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.availability.ApplicationAvailability;

@@ -1,6 +1,6 @@
 package io.memberlist.spring.internal.jobs;
 
-import io.memberlist.spring.internal.caller.EveryInstance;
+import io.memberlist.spring.internal.EveryInstance;
 import io.memberlist.spring.internal.jobs.JobCall.Due;
 import io.memberlist.spring.internal.jobs.JobCall.Granted;
 import java.lang.reflect.Array;

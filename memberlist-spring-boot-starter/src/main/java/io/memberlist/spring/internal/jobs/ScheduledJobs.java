@@ -231,7 +231,7 @@ public final class ScheduledJobs {
   }
 
   /** Returns the bean and method that a task calls, or empty if the task belongs to no job. */
-  Optional<ScheduledMethodRunnable> callOf(Runnable task) {
+  public Optional<ScheduledMethodRunnable> callOf(Runnable task) {
     return jobs.values().stream()
         .filter(job -> isTaskOf(task, job.method, job.proxy))
         .findFirst()

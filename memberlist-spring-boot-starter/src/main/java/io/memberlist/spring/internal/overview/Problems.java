@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.memberlist.Node;
 import io.memberlist.Problem.Code;
-import io.memberlist.UntrustedText;
+import io.memberlist.internal.UntrustedText;
 import io.memberlist.spring.internal.overview.InstanceReport.Trouble;
 import io.memberlist.spring.internal.overview.Reply.Outcome;
 import io.memberlist.spring.internal.status.EventBacklog;

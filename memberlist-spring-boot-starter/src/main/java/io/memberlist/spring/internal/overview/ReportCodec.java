@@ -1,6 +1,6 @@
 package io.memberlist.spring.internal.overview;
 
-import io.memberlist.UntrustedText;
+import io.memberlist.internal.UntrustedText;
 import io.memberlist.spring.internal.overview.InstanceReport.Owner;
 import io.memberlist.spring.internal.overview.InstanceReport.Trouble;
 import io.memberlist.spring.internal.status.CacheStatus;

@@ -1,6 +1,6 @@
 package io.memberlist.spring.internal.relay;
 
-import io.memberlist.UntrustedText;
+import io.memberlist.internal.UntrustedText;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;

@@ -2,7 +2,7 @@
  * Adapts requests to Spring: their handlers, payloads, meters and traces.
  *
  * <p>Start at {@code NodeRequests}. Requests are activated when {@code ClusterRequests} is injected
- * or {@code HandlerScan} finds a handler. {@code Traces}, in the parent package, carries a trace
+ * or {@code HandlerSearch} finds a handler. {@code Traces}, in the parent package, carries a trace
  * for requests and for events.
  */
 @NullMarked

@@ -8,7 +8,7 @@ import com.github.benmanes.caffeine.cache.AsyncLoadingCache;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.memberlist.cluster.Ownership;
-import io.memberlist.spring.cluster.CacheEvictions;
+import io.memberlist.spring.internal.cache.CacheEvictions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

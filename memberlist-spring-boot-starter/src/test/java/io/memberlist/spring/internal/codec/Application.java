@@ -1,9 +1,8 @@
 package io.memberlist.spring.internal.codec;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.autoconfigure.cluster.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEventCodec;
-import io.memberlist.spring.cluster.RecordClusterEventCodec;
+import io.memberlist.spring.internal.events.MemberlistClusterEventsAutoConfiguration;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.boot.autoconfigure.AutoConfigurations;

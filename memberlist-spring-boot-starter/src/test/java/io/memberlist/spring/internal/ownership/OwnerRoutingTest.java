@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Memberlist;
 import io.memberlist.cluster.Ownership;
-import io.memberlist.spring.discovery.Instances;
+import io.memberlist.spring.internal.discovery.Instances;
 import io.memberlist.spring.test.TestApplication;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.autoconfigure.cluster.MemberlistWebSocketAutoConfiguration;
 import io.memberlist.spring.cluster.LocalClients;
 import java.util.ArrayList;
 import java.util.List;

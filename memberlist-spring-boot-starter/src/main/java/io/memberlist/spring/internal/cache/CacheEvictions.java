@@ -1,0 +1,440 @@
+package io.memberlist.spring.internal.cache;
+
+import io.memberlist.Memberlist;
+import io.memberlist.channel.Gap;
+import io.memberlist.cluster.internal.eviction.Eviction;
+import io.memberlist.cluster.internal.eviction.EvictionChannel;
+import io.memberlist.cluster.internal.eviction.EvictionSender;
+import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.internal.NodeUser;
+import io.memberlist.spring.internal.config.MockedNodes;
+import io.memberlist.spring.internal.config.NameLists;
+import io.memberlist.spring.internal.events.ClusterEventCounts;
+import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
+import io.memberlist.spring.internal.events.ClusterEvents;
+import io.memberlist.spring.internal.status.CacheStatus;
+import io.memberlist.spring.internal.status.FeatureStatus;
+import io.memberlist.spring.internal.transaction.CommitRepeats;
+import io.memberlist.spring.internal.transaction.HeldEvictions;
+import io.memberlist.spring.internal.transaction.TransactionManagers;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.AbstractCacheInvoker;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationEventPublisherAware;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * Proxies the cache managers and shared caches, to repeat their evictions on the other members.
+ * Replacing a value evicts the key on the others; storing one after a cache miss does not. Within a
+ * transaction the eviction is sent at its end, so that the others cannot reload the old value.
+ * Within a reactive transaction it is sent at once and again after the commit.
+ *
+ * <p>This class is marked as AOP infrastructure, because an aspect would otherwise fail to proxy
+ * it.
+ */
+public final class CacheEvictions
+    implements BeanPostProcessor,
+        AopInfrastructureBean,
+        BeanFactoryAware,
+        ApplicationEventPublisherAware,
+        SmartInitializingSingleton,
+        DisposableBean,
+        NodeUser,
+        FeatureStatus {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  private final Supplier<List<ClusterEventPublisher>> publishers;
+  private final Supplier<Iterable<CacheManager>> managers;
+  private final List<String> sharedStoreManagers;
+  private final SharedCaches caches;
+  private final LiveCaches liveCaches;
+  private final CacheAnnotations annotations;
+  private final CacheBeans cacheBeans;
+  private final EvictionSender outbox = new EvictionSender();
+  private final CommitRepeats repeats = new CommitRepeats(this::send);
+  private final HeldEvictions held = new HeldEvictions(this::sendFirst);
+  private final Startup startup = new Startup(this::dropEarlyEntries);
+  private final ClearHistory clears = new ClearHistory();
+  private final AtomicLong waitTimeouts = new AtomicLong();
+  private ApplicationEventPublisher listeners = event -> {};
+  private @Nullable BeanFactory beans;
+  private volatile @Nullable ClearNotices notices;
+  private volatile @Nullable EvictionChannel channel;
+  private boolean hasDroppedEarlyEntries;
+
+  /** The counters of cluster events, which evictions share once the publisher is known. */
+  private volatile ClusterEventCounts counts = new ClusterEventCounts();
+
+  /** True if the checks at startup found that no evictions can be sent. */
+  private volatile boolean off;
+
+  /**
+   * Creates the post-processor.
+   *
+   * @param names the names of the shared caches; if empty, all local caches are shared among the
+   *     instances of this application
+   * @param excluded the caches that are never shared, even if they are in {@code names}
+   * @param sharedStoreManagers the bean names of the cache managers whose store all instances use;
+   *     received evictions are not applied to their caches
+   * @param publishers the publishers of cluster events, which are off if there is none; looked up
+   *     when all beans exist
+   * @param managers all cache managers; looked up when all beans exist
+   */
+  public CacheEvictions(
+      Set<String> names,
+      Set<String> excluded,
+      Set<String> sharedStoreManagers,
+      Supplier<List<ClusterEventPublisher>> publishers,
+      Supplier<Iterable<CacheManager>> managers) {
+    this.sharedStoreManagers = NameLists.words(sharedStoreManagers);
+    this.publishers = publishers;
+    this.managers = managers;
+    this.caches = new SharedCaches(names, excluded, new Host());
+    caches.watch(name -> {}, this::forget);
+    this.liveCaches = new LiveCaches(caches);
+    this.annotations = new CacheAnnotations(caches);
+    this.cacheBeans = new CacheBeans(caches);
+  }
+
+  @Override
+  public void setBeanFactory(BeanFactory beans) {
+    this.beans = beans;
+    if (beans instanceof ConfigurableListableBeanFactory all) {
+      cacheBeans.install(all);
+    }
+  }
+
+  @Override
+  public void setApplicationEventPublisher(ApplicationEventPublisher listeners) {
+    this.listeners = listeners;
+    if (listeners instanceof ConfigurableApplicationContext context) {
+      cacheBeans.setContext(context);
+    }
+  }
+
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String beanName) {
+    SecondLevel.prepare(bean, caches, this::send);
+    return bean;
+  }
+
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String beanName) {
+    repeats.watch(bean);
+    TransactionManagers.watchBlocking(bean);
+    TransactionManagers.watchNesting(bean);
+    return cacheBeans.initialized(bean, beanName);
+  }
+
+  /**
+   * Finds the caches and opens the eviction channel. This runs before the node starts, so that no
+   * eviction is missed.
+   */
+  @Override
+  public void afterSingletonsInstantiated() {
+    if (beans == null || channel != null) {
+      return;
+    }
+    startup.beansExist(beans);
+    cacheBeans.started();
+    if (beans instanceof ConfigurableListableBeanFactory all) {
+      repeats.watchExisting(all);
+      TransactionManagers.watchExistingNesting(all);
+    }
+    for (var manager : managers.get()) {
+      caches.add(manager);
+      if (!(manager instanceof Intercepted)) {
+        log.warn(
+            "The cache manager {} was created too early or in a parent context, so evictions made"
+                + " through its Cache API are not sent to other members; those of annotations are."
+                + " If a BeanPostProcessor depends on it, inject it there with @Lazy",
+            manager.getClass().getName());
+      }
+    }
+    for (var name : sharedStoreManagers) {
+      caches.addSharedStore(managerNamed(name, beans));
+    }
+    if (beans instanceof ConfigurableListableBeanFactory all) {
+      // This call waits if Hibernate is starting in the background. Its regions are needed below.
+      UnsharedCaches.logSecondLevel(caches, all);
+    }
+    var aspects = beans.getBeanProvider(AbstractCacheInvoker.class).stream().toList();
+    if (aspects.isEmpty() && !managers.get().iterator().hasNext() && !caches.hasRegions()) {
+      log.warn(
+          "memberlist.cache-eviction.enabled is true, but there is no CacheManager. Only Spring's"
+              + " caches and Hibernate's second-level cache are shared, not those that the"
+              + " application builds by itself: add @EnableCaching and spring-boot-starter-cache");
+      off = true;
+      return;
+    }
+    var found = publishers.get();
+    if (found.isEmpty()) {
+      log.warn(
+          "memberlist.cache-eviction.enabled is true, but evictions cannot reach other members"
+              + " without cluster events: set memberlist.cluster-events.enabled=true");
+      off = true;
+      return;
+    }
+    if (aspects.isEmpty() && managers.get().iterator().hasNext()) {
+      log.info(
+          "@CacheEvict has no effect without @EnableCaching; only evictions made through the Cache"
+              + " API are sent to other members");
+    }
+    for (var aspect : aspects) {
+      annotations.install(aspect, beans);
+    }
+    if (beans instanceof ConfigurableListableBeanFactory all) {
+      CommitRepeats.requireManager(all);
+      CacheNames.check(caches, all);
+      UnsharedCaches.logLeftOut(caches);
+    }
+    var node = beans.getBeanProvider(Memberlist.class).getIfUnique();
+    if (node == null || MockedNodes.isMock(node)) {
+      off = true; // A mock has no channels.
+      return;
+    }
+    var events = starterEventsAmong(found);
+    counts = events == null ? counts : events.counts();
+    var peers = new ApplicationPeers(node, caches.sharesAllLocal());
+    notices = new ClearNotices(node, this, listeners);
+    channel = EvictionChannel.open(node, liveCaches, peers, outbox, new Listener(events, notices));
+    if (events != null) {
+      events.orderAfter(channel);
+    }
+    if (listeners instanceof ConfigurableApplicationContext context) {
+      context.addApplicationListener(startup);
+    }
+  }
+
+  /**
+   * Drops what was loaded before the node's first start; a restart is a gap. Both the channel's
+   * thread and the starting one call this, so that it is over before any runner warms a cache up.
+   */
+  private void dropEarlyEntries() {
+    synchronized (startup) {
+      var opened = channel;
+      if (!hasDroppedEarlyEntries && opened != null && opened.isRunning()) {
+        hasDroppedEarlyEntries = true;
+        caches.dropEarlyEntries();
+      }
+    }
+  }
+
+  private void forget(String cache) {
+    clears.forget(cache);
+    outbox.forget(cache);
+  }
+
+  /** Returns the starter's own publisher, also behind a proxy, or null if it was replaced. */
+  private static @Nullable ClusterEvents starterEventsAmong(List<ClusterEventPublisher> beans) {
+    for (var bean : beans) {
+      var target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean);
+      // A mock of the class has no counters.
+      if (target instanceof ClusterEvents events && events.counts() != null) {
+        return events;
+      }
+    }
+    return null;
+  }
+
+  private static CacheManager managerNamed(String name, BeanFactory beans) {
+    if (!beans.containsBean(name) || !(beans.getBean(name) instanceof CacheManager manager)) {
+      throw new InvalidConfigurationPropertyValueException(
+          "memberlist.cache-eviction.shared-store-managers",
+          name,
+          "No CacheManager bean has this name. Use the name of the manager's @Bean method.");
+    }
+    return manager;
+  }
+
+  private void sendFirst(Eviction eviction) {
+    repeats.remember(eviction);
+    send(eviction);
+  }
+
+  private void send(Eviction eviction) {
+    if (off) {
+      return;
+    }
+    counts.count(Outcome.PUBLISHED, 1);
+    outbox.send(eviction);
+  }
+
+  /** Returns the names of the shared caches. */
+  public Set<String> names() {
+    return caches.known();
+  }
+
+  /** Reports the name of each current and future shared cache, and of each that is removed. */
+  public void watchNames(Consumer<String> shared, Consumer<String> removed) {
+    caches.watch(shared, removed);
+  }
+
+  /** Returns whether a local cache of that name is shared, or will be once it exists. */
+  public boolean selects(String cache) {
+    return !off && caches.selects(cache);
+  }
+
+  @Override
+  public List<CacheStatus> sharedCaches() {
+    return off ? List.of() : names().stream().map(clears::statusOf).toList();
+  }
+
+  @Override
+  public Map<String, String> settings() {
+    return caches.settings();
+  }
+
+  /**
+   * Returns how many cluster events were delivered before their sender's earlier evictions had been
+   * applied, usually because the wait for those evictions timed out.
+   */
+  public long waitTimeouts() {
+    return waitTimeouts.get();
+  }
+
+  /**
+   * Returns how often too many evictions have waited for a transaction or the node. The other
+   * members then clear the whole cache instead.
+   */
+  public long overflows(String cache) {
+    return outbox.overflows(cache);
+  }
+
+  /** Returns how many recent misses of a cache were forgotten for lack of room. */
+  public long forgottenMisses(String cache) {
+    return caches.forgottenMisses(cache);
+  }
+
+  /** Returns how often a cache was cleared here because evictions may have been missing. */
+  public long clears(String cache, Gap.Cause cause) {
+    return clears.count(cache, cause);
+  }
+
+  /**
+   * Returns how often a clear of the whole cache replaced a key's eviction, because this instance
+   * could not encode the key or apply a received eviction.
+   */
+  public long keyClears(String cache) {
+    return caches.keyClears(cache);
+  }
+
+  @Override
+  public void beforeDestruction(Duration timeout) {
+    liveCaches.end();
+    closeNotices();
+  }
+
+  @Override
+  public void destroy() {
+    repeats.close();
+    closeNotices();
+    if (channel != null) {
+      channel.close();
+      outbox.close();
+    }
+  }
+
+  private void closeNotices() {
+    if (notices != null) {
+      notices.close();
+    }
+  }
+
+  private final class Host implements SharedCaches.Host {
+
+    @Override
+    public void send(Eviction eviction, boolean deferred) {
+      held.send(eviction, deferred);
+    }
+
+    @Override
+    public long nanoTime() {
+      var opened = channel;
+      return opened == null ? 0 : opened.nanoTime();
+    }
+
+    @Override
+    public boolean isStarting() {
+      return startup.includesCaller();
+    }
+
+    @Override
+    public void droppedEarlyEntries(List<String> names) {
+      var opened = Objects.requireNonNull(channel);
+      var reason = "the entries were stored before the node started";
+      names.forEach(name -> clears.add(name, opened.now(), Gap.Cause.NOT_OPEN, reason));
+      Objects.requireNonNull(notices).cleared(names, Gap.Cause.NOT_OPEN, reason, Level.INFO);
+    }
+  }
+
+  private final class Listener implements EvictionChannel.Listener {
+
+    private final @Nullable ClusterEvents events;
+    private final ClearNotices notices;
+
+    Listener(@Nullable ClusterEvents events, ClearNotices notices) {
+      this.events = events;
+      this.notices = notices;
+    }
+
+    @Override
+    public void received() {
+      counts.count(Outcome.RECEIVED, 1);
+    }
+
+    @Override
+    public void cleared(String cache, Instant time, Gap.Cause cause, String reason) {
+      clears.add(cache, time, cause, reason);
+    }
+
+    @Override
+    public void clearedTogether(List<String> caches, Gap.Cause cause, String reason) {
+      notices.cleared(caches, cause, reason, Level.WARN);
+    }
+
+    @Override
+    public void overtaken(String sender) {
+      waitTimeouts.incrementAndGet();
+      if (events != null) {
+        events.warnOfOvertaking(sender);
+      }
+    }
+
+    @Override
+    public void nodeStarted() {
+      caches.setLeft(false);
+      dropEarlyEntries();
+    }
+
+    @Override
+    public void nodeLeft() {
+      if (!liveCaches.hasEnded()) {
+        caches.setLeft(true);
+      }
+    }
+  }
+}

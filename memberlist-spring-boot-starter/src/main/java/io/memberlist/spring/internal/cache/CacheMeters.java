@@ -1,0 +1,97 @@
+package io.memberlist.spring.internal.cache;
+
+import io.memberlist.channel.Gap;
+import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.beans.factory.BeanFactory;
+
+/** Registers the meters of shared caches, and removes them with their cache or the context. */
+final class CacheMeters implements MeterBinder, AutoCloseable {
+
+  private final BeanFactory beans;
+  private final Map<Meter, MeterRegistry> meters = new ConcurrentHashMap<>();
+
+  CacheMeters(BeanFactory beans) {
+    this.beans = beans;
+  }
+
+  @Override
+  public void bindTo(MeterRegistry registry) {
+    var evictions = beans.getBeanProvider(CacheEvictions.class).getIfUnique();
+    if (evictions == null) {
+      return;
+    }
+    var tags = commonTags();
+    var timeouts =
+        FunctionCounter.builder(
+                "memberlist.cache.wait.timeouts", evictions, CacheEvictions::waitTimeouts)
+            .description("Cluster events that stopped waiting for their sender's evictions");
+    meters.put(timeouts.tags(tags).register(registry), registry);
+    var ofCaches = new ConcurrentHashMap<String, List<Meter>>();
+    evictions.watchNames(
+        cache -> {
+          var bound = bind(evictions, cache, tags.and("cache", cache), registry);
+          bound.forEach(meter -> meters.put(meter, registry));
+          ofCaches.put(cache, bound);
+        },
+        cache -> {
+          for (var meter : ofCaches.getOrDefault(cache, List.of())) {
+            registry.remove(meter);
+            meters.remove(meter);
+          }
+          ofCaches.remove(cache);
+        });
+  }
+
+  private Tags commonTags() {
+    var tags = Tags.of("name", "memberlist");
+    for (var label : beans.getBean(MemberlistProperties.class).getMetricLabels().entrySet()) {
+      tags = tags.and(label.getKey(), label.getValue());
+    }
+    return tags;
+  }
+
+  private static List<Meter> bind(
+      CacheEvictions evictions, String cache, Tags tags, MeterRegistry registry) {
+    var bound = new ArrayList<Meter>();
+    var keys =
+        FunctionCounter.builder(
+                "memberlist.cache.key.clears", evictions, bean -> bean.keyClears(cache))
+            .description("Clears in place of a key that could not be sent or read");
+    bound.add(keys.tags(tags).register(registry));
+    var overflows =
+        FunctionCounter.builder(
+                "memberlist.cache.overflows", evictions, bean -> bean.overflows(cache))
+            .description("Clears sent in place of too many waiting evictions");
+    bound.add(overflows.tags(tags).register(registry));
+    var forgotten =
+        FunctionCounter.builder(
+                "memberlist.cache.misses.forgotten", evictions, bean -> bean.forgottenMisses(cache))
+            .description("Recent misses without a put that were forgotten for lack of room");
+    bound.add(forgotten.tags(tags).register(registry));
+    for (var cause : Gap.Cause.values()) {
+      var counter =
+          FunctionCounter.builder(
+                  "memberlist.cache.clears", evictions, bean -> bean.clears(cache, cause))
+              .description("Clears of a cache that may have missed evictions")
+              .tags(tags.and("cause", cause.name().toLowerCase(Locale.ROOT)));
+      bound.add(counter.register(registry));
+    }
+    return bound;
+  }
+
+  @Override
+  public void close() {
+    meters.forEach((meter, registry) -> registry.remove(meter));
+    meters.clear();
+  }
+}

@@ -1,0 +1,141 @@
+package io.memberlist.spring.internal.cache;
+
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.internal.ConditionalOnSwitch;
+import io.memberlist.spring.internal.events.MemberlistClusterEventsAutoConfiguration;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.LinkedHashSet;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
+import org.springframework.boot.cache.metrics.CacheMetricsRegistrar;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.CacheOperationSource;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Role;
+import org.springframework.core.InfrastructureProxy;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
+
+/** Auto-configuration for cluster-wide cache eviction. */
+@AutoConfiguration(after = MemberlistClusterEventsAutoConfiguration.class)
+@ConditionalOnBean(MemberlistAutoConfiguration.class)
+public final class MemberlistCacheEvictionAutoConfiguration {
+
+  MemberlistCacheEvictionAutoConfiguration(Environment environment) {
+    warnOfListWithoutSwitch(environment);
+  }
+
+  private static void warnOfListWithoutSwitch(Environment environment) {
+    var binder = Binder.get(environment);
+    var caches = binder.bind("memberlist.cache-eviction.caches", Bindable.listOf(String.class));
+    if (!caches.orElseGet(List::of).isEmpty()
+        && binder
+            .bind("memberlist.cache-eviction.enabled", String.class)
+            .orElseGet(() -> "")
+            .isBlank()) {
+      LoggerFactory.getLogger("io.memberlist.spring.cluster")
+          .warn(
+              "memberlist.cache-eviction.caches is {}, but no eviction is shared: set"
+                  + " memberlist.cache-eviction.enabled=true, or to false to silence this",
+              caches.get());
+    }
+  }
+
+  /** Shares cache evictions if {@code memberlist.cache-eviction.enabled} is true. */
+  @Configuration(proxyBeanMethods = false)
+  @Order(0)
+  @ConditionalOnSwitch("memberlist.cache-eviction.enabled")
+  @EnableConfigurationProperties(MemberlistCacheEvictionProperties.class)
+  static class Caches {
+
+    /**
+     * Creates the bean, which is a post-processor and so is created before ordinary beans. It
+     * therefore binds its properties directly and looks up other beans lazily.
+     */
+    @Bean
+    @ConditionalOnMissingBean
+    static CacheEvictions memberlistCacheEvictions(
+        Environment environment,
+        ObjectProvider<ClusterEventPublisher> publishers,
+        ObjectProvider<CacheManager> managers) {
+      var properties =
+          Binder.get(environment)
+              .bindOrCreate(
+                  "memberlist.cache-eviction",
+                  Bindable.of(MemberlistCacheEvictionProperties.class));
+      return new CacheEvictions(
+          new LinkedHashSet<>(properties.getCaches()),
+          properties.getExclude(),
+          properties.getSharedStoreManagers(),
+          () -> publishers.stream().toList(),
+          () -> managers);
+    }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    @ConditionalOnClass(name = "org.springframework.transaction.TransactionManager")
+    static EvictingMethods memberlistEvictingMethods(ObjectProvider<CacheOperationSource> source) {
+      return new EvictingMethods(source.getIfUnique());
+    }
+
+    @Bean
+    static ScheduledRuns memberlistScheduledRuns() {
+      return new ScheduledRuns();
+    }
+
+    /**
+     * Unwraps a shared cache for Spring Boot's cache metrics, which are chosen by the cache's
+     * class.
+     */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({CacheMeterBinderProvider.class, MeterBinder.class})
+    static class Meters {
+
+      @Bean
+      CacheMeterBinderProvider<Cache> memberlistCacheMeterBinderProvider(
+          ObjectProvider<CacheMeterBinderProvider<?>> providers) {
+        return (cache, tags) -> {
+          if (cache instanceof InfrastructureProxy proxy
+              && proxy.getWrappedObject() instanceof Cache target) {
+            return registry ->
+                new CacheMetricsRegistrar(registry, providers.orderedStream().toList())
+                    .bindCacheToRegistry(target, Tags.of(tags).stream().toArray(Tag[]::new));
+          }
+          return null;
+        };
+      }
+    }
+  }
+
+  /**
+   * Registers the eviction meters, even if the application defines its own {@link CacheEvictions}
+   * bean.
+   */
+  @Configuration(proxyBeanMethods = false)
+  @Order(1)
+  @ConditionalOnClass(MeterBinder.class)
+  @ConditionalOnBean(CacheEvictions.class)
+  static class EvictionMeters {
+
+    @Bean
+    CacheMeters memberlistCacheMetrics(BeanFactory beans) {
+      return new CacheMeters(beans);
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package io.memberlist.spring.internal.events;
+
+import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.cluster.ClusterEventCodec;
+import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.cluster.ReactiveClusterEventPublisher;
+import io.memberlist.spring.internal.ConditionalOnSwitch;
+import io.memberlist.spring.internal.boot3.Jackson2Mapping;
+import io.memberlist.spring.internal.codec.JsonClusterEventCodec;
+import io.memberlist.spring.internal.codec.RecordClusterEventCodec;
+import io.memberlist.spring.internal.json.Jackson3Mapping;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Auto-configuration for cluster-wide application events. */
+@AutoConfiguration(after = MemberlistAutoConfiguration.class)
+@ConditionalOnBean(MemberlistAutoConfiguration.class)
+public final class MemberlistClusterEventsAutoConfiguration {
+
+  private static final String ONLY_IN_BOOT_3 = "org.springframework.boot.BootstrapRegistry";
+
+  static final String TYPES = "memberlistClusterEventTypes";
+
+  MemberlistClusterEventsAutoConfiguration() {}
+
+  /** Configures cluster events unless {@code memberlist.cluster-events.enabled} is false. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnSingleCandidate(Memberlist.class)
+  @ConditionalOnSwitch(value = "memberlist.cluster-events.enabled", byDefault = true)
+  @EnableConfigurationProperties(MemberlistClusterEventsProperties.class)
+  static class Events {
+
+    /**
+     * Creates the registry of event types. Binds {@code base-packages} directly, because AOT
+     * processing creates this bean without binding any properties bean.
+     */
+    @Bean(TYPES)
+    @Lazy
+    @ConditionalOnMissingBean
+    ClusterEventTypes memberlistClusterEventTypes(
+        ApplicationContext context, Environment environment) {
+      List<String> packages =
+          Binder.get(environment)
+              .bind("memberlist.cluster-events.base-packages", Bindable.listOf(String.class))
+              .orElseGet(List::of);
+      boolean only = !packages.isEmpty();
+      if (!only && AutoConfigurationPackages.has(context)) {
+        packages = AutoConfigurationPackages.get(context);
+      }
+      return ClusterEventTypes.heardIn(context, context.getClassLoader(), packages, only);
+    }
+
+    /**
+     * Creates the Jackson 3 codec. It has no order, so that the application's own codecs come
+     * first. The method's signature uses no Jackson type, because Jackson may be missing.
+     */
+    @Bean
+    @Lazy
+    @ConditionalOnClass(name = "tools.jackson.databind.json.JsonMapper")
+    @ConditionalOnMissingClass(ONLY_IN_BOOT_3)
+    @ConditionalOnMissingBean
+    JsonClusterEventCodec memberlistJacksonClusterEventCodec(BeanFactory beans) {
+      return new JsonClusterEventCodec(Jackson3Mapping::standard, beans);
+    }
+
+    /** Creates the codec for Spring Boot 3.5, which configures Jackson 2 instead of Jackson 3. */
+    @Bean("memberlistJacksonClusterEventCodec")
+    @Lazy
+    @ConditionalOnClass(name = {"com.fasterxml.jackson.databind.ObjectMapper", ONLY_IN_BOOT_3})
+    @ConditionalOnMissingBean
+    JsonClusterEventCodec memberlistJackson2ClusterEventCodec(BeanFactory beans) {
+      return new JsonClusterEventCodec(Jackson2Mapping::standard, beans);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(ClusterEventPublisher.class)
+    ClusterEvents memberlistClusterEvents(
+        ObjectProvider<Memberlist> memberlist,
+        ObjectProvider<ClusterEventTypes> types,
+        ObjectProvider<ClusterEventCodec> codecs,
+        MemberlistClusterEventsProperties properties,
+        ApplicationContext context) {
+      int maxBytes = Math.toIntExact(properties.getMaxSize().toBytes());
+      return new ClusterEvents(
+          SingletonSupplier.of(memberlist::getObject),
+          types::getObject,
+          () ->
+              Stream.concat(codecs.orderedStream(), Stream.of(new RecordClusterEventCodec()))
+                  .toList(),
+          maxBytes,
+          properties.isPublishLocally(),
+          context);
+    }
+
+    /** Creates the reactive publisher. It is lazy, because it watches R2DBC's savepoints. */
+    @Bean
+    @Lazy
+    @ConditionalOnClass(name = "reactor.core.publisher.Mono")
+    @ConditionalOnSingleCandidate(ClusterEvents.class)
+    @ConditionalOnMissingBean
+    ReactiveClusterEventPublisher memberlistReactiveClusterEventPublisher(BeanFactory beans) {
+      return beans.getBean(ClusterEvents.class).reactive();
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.memberlist.spring.internal.node;
+
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.context.WebApplicationContext;
+
+/** Determines the actuator's path, for clients that would otherwise assume {@code /actuator}. */
+final class ActuatorPath {
+
+  private static final String DEFAULT_PATH = "/actuator";
+
+  private ActuatorPath() {}
+
+  /**
+   * Returns the context path and base path, or null if together they are {@code /actuator} or there
+   * is no actuator.
+   *
+   * @param context the context of a web application
+   * @param separatePort whether the actuator has a web server of its own
+   */
+  static @Nullable String of(ApplicationContext context, boolean separatePort) {
+    if (!ClassUtils.isPresent(
+        "org.springframework.boot.actuate.endpoint.web.WebEndpointResponse",
+        context.getClassLoader())) {
+      return null;
+    }
+    var parts =
+        separatePort
+            ? Stream.of("management.server.base-path")
+            : context instanceof WebApplicationContext
+                ? Stream.of("server.servlet.context-path", "spring.mvc.servlet.path")
+                : Stream.of("spring.webflux.base-path");
+    var environment = context.getEnvironment();
+    var path =
+        parts
+                .map(name -> stripTrailingSlash(environment.getProperty(name, "")))
+                .collect(Collectors.joining())
+            + stripTrailingSlash(
+                environment.getProperty("management.endpoints.web.base-path", DEFAULT_PATH));
+    return path.equals(DEFAULT_PATH) ? null : path.isEmpty() ? "/" : path;
+  }
+
+  private static String stripTrailingSlash(String path) {
+    return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+  }
+}

@@ -1,0 +1,149 @@
+package io.memberlist.spring.internal.node;
+
+import io.memberlist.AliveDelegate;
+import io.memberlist.Config;
+import io.memberlist.ConflictDelegate;
+import io.memberlist.Delegate;
+import io.memberlist.EventDelegate;
+import io.memberlist.MergeDelegate;
+import io.memberlist.PingDelegate;
+import io.memberlist.metrics.MetricsListener;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Combines the application's delegate beans into one delegate per type. The beans are not created
+ * with the configuration but by {@link #resolve()}, so that they may depend on the node.
+ */
+public final class DelegateBeans {
+
+  private final ListableBeanFactory beanFactory;
+  private final BooleanSupplier ended;
+  private final List<SingletonSupplier<?>> lookups = new ArrayList<>();
+
+  /**
+   * Creates an instance. Once {@code ended} returns true, the application is closing and gets no
+   * more membership events, conflicts or messages.
+   */
+  public DelegateBeans(ListableBeanFactory beanFactory, BooleanSupplier ended) {
+    this.beanFactory = beanFactory;
+    this.ended = ended;
+  }
+
+  /** Returns whether notifications to delegates have ended because the application is closing. */
+  public boolean haveEnded() {
+    return ended.getAsBoolean();
+  }
+
+  /**
+   * Sets a composite for each delegate type that has beans, without creating those beans.
+   *
+   * @param restartOnFailure called after all other event delegates, because it blocks
+   */
+  public void applyTo(Config.Builder builder, EventDelegate restartOnFailure) {
+    var events = lazily(() -> eventDelegates(restartOnFailure));
+    builder
+        .events(new CompositeEventDelegate(until(ended, events)))
+        .alive(composite(AliveDelegate.class, CompositeAliveDelegate::new))
+        .merge(composite(MergeDelegate.class, CompositeMergeDelegate::new))
+        .conflict(
+            composite(
+                ConflictDelegate.class,
+                beans -> new CompositeConflictDelegate(until(ended, beans))))
+        .ping(composite(PingDelegate.class, CompositePingDelegate::new))
+        .metricsListener(composite(MetricsListener.class, CompositeMetricsListener::new));
+  }
+
+  /** Creates the beans now, so that the node's own threads never wait for one to be created. */
+  public void resolve() {
+    lookups.forEach(SingletonSupplier::obtain);
+  }
+
+  /**
+   * Returns the handler of user messages and state: the application's {@link Delegate} bean, or
+   * else one that only receives. Spring throws if there are several delegate beans and none is
+   * primary.
+   *
+   * @param fallback receives the messages if there is no such bean
+   */
+  public Delegate messageDelegate(Consumer<byte[]> fallback) {
+    var target = beanFactory.getBeanProvider(Delegate.class).getIfAvailable();
+    if (target == null) {
+      return new ReceivingDelegate(fallback);
+    }
+    var bean =
+        new DelegateBean<>(Delegate.class, target, beanFactory.getBeansOfType(Delegate.class));
+    return new ApplicationDelegate(bean);
+  }
+
+  /**
+   * Adds the starter's event and conflict delegates to a configuration that lacks its event
+   * delegate, either because it is the application's own bean or because a customizer replaced that
+   * delegate.
+   */
+  public static Config withStarterDelegates(
+      Config config,
+      @Nullable MemberlistEventPublisher publisher,
+      EventDelegate restartOnFailure,
+      BooleanSupplier ended) {
+    if (config.events() instanceof CompositeEventDelegate) {
+      return config;
+    }
+    var events = wrap(EventDelegate.class, config.events(), publisher, restartOnFailure);
+    var conflicts = wrap(ConflictDelegate.class, config.conflict(), publisher);
+    return config.toBuilder()
+        .events(new CompositeEventDelegate(until(ended, () -> events)))
+        .conflict(new CompositeConflictDelegate(until(ended, () -> conflicts)))
+        .build();
+  }
+
+  private static <T> Supplier<List<T>> until(BooleanSupplier ended, Supplier<List<T>> delegates) {
+    return () -> ended.getAsBoolean() ? List.of() : delegates.get();
+  }
+
+  private <T> @Nullable T composite(
+      Class<T> type, Function<Supplier<List<DelegateBean<T>>>, T> constructor) {
+    boolean declared = beanFactory.getBeanNamesForType(type, true, false).length > 0;
+    return declared ? constructor.apply(lazily(() -> lookUp(type))) : null;
+  }
+
+  private <T> Supplier<T> lazily(Supplier<T> lookup) {
+    var once = SingletonSupplier.of(lookup);
+    lookups.add(once);
+    return once::obtain;
+  }
+
+  private List<DelegateBean<EventDelegate>> eventDelegates(EventDelegate last) {
+    var delegates = new ArrayList<>(lookUp(EventDelegate.class));
+    delegates.addAll(wrap(EventDelegate.class, last));
+    return delegates;
+  }
+
+  /** Returns the beans of a type in order. If the event publisher is one of them, it comes last. */
+  private <T> List<DelegateBean<T>> lookUp(Class<T> type) {
+    var targets = new ArrayList<>(beanFactory.getBeanProvider(type).orderedStream().toList());
+    targets.sort(Comparator.comparing(MemberlistEventPublisher.class::isInstance));
+    var byName = beanFactory.getBeansOfType(type);
+    return targets.stream().map(target -> new DelegateBean<>(type, target, byName)).toList();
+  }
+
+  @SafeVarargs
+  private static <T> List<DelegateBean<T>> wrap(Class<T> type, @Nullable T... targets) {
+    return Stream.of(targets)
+        .filter(Objects::nonNull)
+        .distinct()
+        .map(target -> new DelegateBean<>(type, target, Map.of()))
+        .toList();
+  }
+}

@@ -1,0 +1,243 @@
+package io.memberlist.spring.internal.node;
+
+import io.memberlist.Config;
+import io.memberlist.Memberlist;
+import io.memberlist.Problem;
+import io.memberlist.internal.net.CurrentSeeds;
+import io.memberlist.internal.net.IpAddress;
+import io.memberlist.internal.net.Seed;
+import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.internal.NodeUser;
+import io.memberlist.spring.internal.TestMode;
+import io.memberlist.spring.internal.config.ApplicationBeans;
+import io.memberlist.spring.internal.config.MockedNodes;
+import io.memberlist.spring.internal.status.FeatureStatus;
+import io.memberlist.transport.Transport;
+import io.memberlist.transport.TransportFactory;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
+
+/**
+ * Keeps an unprotected node on its machine, or fails the start. A node is unprotected if it accepts
+ * unencrypted messages and {@code memberlist.trusted-network} is false.
+ *
+ * <ol>
+ *   <li>An unprotected node that has been given no address is <em>confined</em>: it binds a
+ *       loopback address.
+ *   <li>The start fails if an unprotected node listens beyond loopback, or if the seeds of a
+ *       confined node may be on other machines.
+ *   <li>A {@link Tripwire} reports other machines that try to reach a confined node. The first host
+ *       of a cluster has no seeds, so nothing else shows that it was meant to be reached.
+ *   <li>A {@link RemoteMemberAlarm} reports that a loopback seed has led to other machines.
+ * </ol>
+ *
+ * <p>No bean condition takes part, so the rules also hold for settings that an application gets
+ * after AOT processing.
+ */
+public final class Exposure
+    implements SmartInitializingSingleton,
+        FeatureStatus,
+        Lifecycle,
+        NodeUser,
+        AutoCloseable,
+        AopInfrastructureBean {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
+
+  private static final String ALL_ADDRESSES = "0.0.0.0";
+  private static final String LOOPBACK = "127.0.0.1";
+
+  // Transient, so that a JSON mapper that reads fields does not reach the encryption keys.
+  private final transient ConfigurableApplicationContext context;
+  private final transient MemberlistProperties properties;
+
+  private final Seeds seeds;
+  private volatile @Nullable Tripwire tripwire;
+
+  public Exposure(
+      ConfigurableApplicationContext context, MemberlistProperties properties, Seeds seeds) {
+    this.context = context;
+    this.properties = properties;
+    this.seeds = seeds;
+  }
+
+  /** Returns the configuration, moved to loopback if it is unprotected and names no address. */
+  public Config confine(Config config) {
+    if (!isUnprotected(config)
+        || !config.bindAddr().equals(ALL_ADDRESSES)
+        || isBindAddrSet()
+        || settingForOtherMachines(config).isPresent()) {
+      return config;
+    }
+    var address = loopbackFor(config);
+    seeds.confineTo(address);
+    context.addApplicationListener(new RemoteMemberAlarm());
+    return config.toBuilder()
+        .bindAddr(address)
+        .transportFactory(new Confined(config.transportFactory()))
+        .build();
+  }
+
+  /** Returns the loopback address at which other instances with these settings look for it. */
+  private String loopbackFor(Config config) {
+    if (config.advertiseAddr() != null) {
+      return config.advertiseAddr();
+    }
+    var hosts =
+        seeds.inProperties().stream()
+            .filter(Seed::isLoopback)
+            .map(seed -> IpAddress.parse(Seed.parse(seed, 0).host()))
+            .map(ip -> ip == null ? LOOPBACK : IpAddress.text(ip))
+            .distinct()
+            .toList();
+    return hosts.size() == 1 ? hosts.get(0) : LOOPBACK;
+  }
+
+  /** Checks the nodes and not the properties, because any bean may supply an address or a key. */
+  @Override
+  public void afterSingletonsInstantiated() {
+    for (var node : context.getBeansOfType(Memberlist.class, false, true).values()) {
+      // isMock misses a mock whose config() is stubbed, but its status() is null.
+      if (!MockedNodes.isMock(node) && node.status() != null) {
+        check(node.config());
+      }
+    }
+  }
+
+  private void check(Config config) {
+    Optional<String> reach;
+    if (isLoopback(config.bindAddr())) {
+      boolean confined = config.transportFactory() instanceof Confined;
+      reach = confined ? seedsBeyondThisMachine(config) : Optional.empty();
+    } else if (isUnprotected(config)) {
+      reach =
+          settingForOtherMachines(config)
+              .or(() -> Optional.of("it would listen on " + config.bindAddr()));
+    } else {
+      return;
+    }
+    if (reach.isPresent()) {
+      throw refusal(config, reach.get());
+    }
+  }
+
+  private Optional<String> seedsBeyondThisMachine(Config config) {
+    var rejoinSeeds = config.rejoinSeeds();
+    return rejoinSeeds == null || rejoinSeeds instanceof CurrentSeeds
+        ? seeds.whyBeyondThisMachine()
+        : Optional.of("the application's code sets its rejoinSeeds");
+  }
+
+  private UnprotectedNodeException refusal(Config config, String reach) {
+    if (!isUnprotected(config)) {
+      return UnprotectedNodeException.lateKey(reach);
+    }
+    var own = new ApplicationBeans(context.getBeanFactory()).describeNodesAndConfigs();
+    return hasKey(config)
+        ? UnprotectedNodeException.unverified(reach)
+        : UnprotectedNodeException.noKey(reach, own);
+  }
+
+  private boolean isUnprotected(Config config) {
+    return !(hasKey(config) && config.gossipVerifyIncoming())
+        && !properties.isTrustedNetwork()
+        && !TestMode.isInMemory(context.getEnvironment());
+  }
+
+  private static boolean hasKey(Config config) {
+    return config.keyring() != null && config.keyring().size() > 0;
+  }
+
+  private boolean isBindAddrSet() {
+    var binder = Binder.get(context.getEnvironment());
+    return !binder.bind("memberlist.bind-addr", String.class).orElseGet(() -> "").isBlank();
+  }
+
+  private static Optional<String> settingForOtherMachines(Config config) {
+    if (config.advertiseAddr() != null && !isLoopback(config.advertiseAddr())) {
+      return Optional.of("'memberlist.advertise-addr' is " + config.advertiseAddr());
+    }
+    if (!config.advertiseNetwork().isEmpty()) {
+      return Optional.of("'memberlist.advertise-network' is set");
+    }
+    return config.cidrsAllowed().isEmpty()
+        ? Optional.empty()
+        : Optional.of("'memberlist.cidrs-allowed' is set");
+  }
+
+  static boolean isLoopback(String address) {
+    var ip = IpAddress.parse(address);
+    return ip != null && IpAddress.inetAddress(ip).isLoopbackAddress();
+  }
+
+  /** Marks a configuration as confined, and sets the tripwire whoever starts the node. */
+  private final class Confined implements TransportFactory {
+
+    private final TransportFactory transports;
+
+    Confined(TransportFactory transports) {
+      this.transports = transports;
+    }
+
+    @Override
+    public Transport create(Context node) {
+      var transport = transports.create(node);
+      if (!isLoopback(node.bindAddr())) {
+        return transport; // The application has given its copy of the configuration an address.
+      }
+      try {
+        log.info(
+            "Without encryption, this instance accepts members from its own machine only. For"
+                + " several machines, set memberlist.secret-key or memberlist.trusted-network");
+        stop();
+        // No other machine knows a port that was chosen at random.
+        if (transport.boundPort() == node.bindPort()) {
+          var threads = WorkerThreads.of(context.getEnvironment(), node.nodeName(), "tripwire");
+          tripwire = Tripwire.onThisMachine(node.bindPort(), threads);
+        }
+        return transport;
+      } catch (RuntimeException | Error e) {
+        transport.shutdown();
+        throw e;
+      }
+    }
+  }
+
+  @Override
+  public List<Problem> problems() {
+    var current = tripwire;
+    return current == null ? List.of() : current.problems();
+  }
+
+  @Override
+  public void start() {
+    // The tripwire is set when the node starts.
+  }
+
+  @Override
+  public void stop() {
+    var current = tripwire;
+    tripwire = null;
+    if (current != null) {
+      current.close();
+    }
+  }
+
+  @Override
+  public boolean isRunning() {
+    return tripwire != null;
+  }
+
+  @Override
+  public void close() {
+    stop();
+  }
+}

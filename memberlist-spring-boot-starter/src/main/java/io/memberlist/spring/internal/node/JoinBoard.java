@@ -1,0 +1,109 @@
+package io.memberlist.spring.internal.node;
+
+import io.memberlist.Problem;
+import io.memberlist.internal.node.JoinProgress;
+import io.memberlist.internal.node.JoinProgressSource;
+import io.memberlist.spring.internal.status.FeatureStatus;
+import io.memberlist.spring.internal.status.NodeStart;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Holds the progress of the node's start and join, which the lifecycle writes and other beans read.
+ */
+public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeStart {
+
+  private volatile JoinStatus status = JoinStatus.initial(List.of());
+  private volatile boolean alone;
+  private volatile Supplier<List<Problem>> problems = List::of;
+  private volatile BooleanSupplier searching = () -> false;
+  private volatile Runnable afterEachAttempt = () -> {};
+  private volatile boolean startExpected;
+  private volatile CompletableFuture<Boolean> firstAttempt =
+      CompletableFuture.completedFuture(true);
+
+  JoinBoard() {}
+
+  /** Records whether the application is about to start its node. */
+  synchronized void expectStart(boolean expected) {
+    if (expected && firstAttempt.isDone()) {
+      firstAttempt = new CompletableFuture<>();
+    }
+    startExpected = expected;
+  }
+
+  @Override
+  public boolean isStartExpected() {
+    return startExpected;
+  }
+
+  @Override
+  public void afterFirstAttempt(Runnable action) {
+    var unused = firstAttempt.thenRun(action);
+  }
+
+  /** Records that a join attempt has ended or been cancelled, or that none will be made. */
+  public void attemptEnded() {
+    firstAttempt.complete(true);
+    afterEachAttempt.run();
+  }
+
+  /** Sets what {@link #attemptEnded} runs. */
+  void afterEachAttempt(Runnable action) {
+    afterEachAttempt = action;
+  }
+
+  /** Returns the current join status. */
+  public JoinStatus status() {
+    return status;
+  }
+
+  @Override
+  public JoinProgress get() {
+    return status;
+  }
+
+  /** Applies a change to the status atomically. */
+  public synchronized void update(UnaryOperator<JoinStatus> change) {
+    status = change.apply(status);
+    alone = false;
+  }
+
+  /** Records that no retry follows. Unlike {@link #update}, this keeps {@link #isAlone}. */
+  synchronized void joinCancelled() {
+    status = status.withoutRetry();
+  }
+
+  /** Sets the source of {@link #problems} for the current join. */
+  public void reportFrom(Supplier<List<Problem>> join) {
+    problems = join;
+  }
+
+  @Override
+  public List<Problem> problems() {
+    return problems.get();
+  }
+
+  /** Sets the source of {@link #isSearching} for the current join. */
+  public void searchingWhile(BooleanSupplier join) {
+    searching = join;
+  }
+
+  /** Returns whether the node has found no other member yet, although its seeds may lead to one. */
+  public boolean isSearching() {
+    return searching.getAsBoolean();
+  }
+
+  /** Records that the latest join attempt found this node to be the cluster's first member. */
+  public void foundAlone() {
+    alone = true;
+  }
+
+  /** Returns whether the latest join attempt found this node to be the cluster's first member. */
+  public boolean isAlone() {
+    return alone;
+  }
+}

@@ -1,0 +1,34 @@
+package io.memberlist.spring.internal.node;
+
+import io.memberlist.Memberlist;
+import io.memberlist.cluster.keys.KeyRotation;
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.ConditionalOnSwitch;
+import io.memberlist.spring.internal.config.KeyringFile;
+import io.memberlist.spring.internal.config.MockedNodes;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+
+/** Auto-configuration that lets the node take part in changing the key of the whole cluster. */
+@AutoConfiguration(after = MemberlistAutoConfiguration.class)
+@ConditionalOnSwitch("memberlist.encryption.rotation.enabled")
+@ConditionalOnBean(MemberlistAutoConfiguration.class)
+@ConditionalOnSingleCandidate(Memberlist.class)
+public final class MemberlistKeyRotationAutoConfiguration {
+
+  MemberlistKeyRotationAutoConfiguration() {}
+
+  /** Creates the bean eagerly, because it answers the calls of other members. */
+  @Bean
+  @Lazy(false)
+  @ConditionalOnMissingBean
+  KeyRotation memberlistKeyRotation(Memberlist memberlist, ObjectProvider<KeyringFile> files) {
+    var file = files.getIfAvailable();
+    return KeyRotation.open(MockedNodes.orStandIn(memberlist), file == null ? null : file::save);
+  }
+}

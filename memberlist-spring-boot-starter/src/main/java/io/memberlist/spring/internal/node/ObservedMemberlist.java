@@ -1,0 +1,250 @@
+package io.memberlist.spring.internal.node;
+
+import io.memberlist.Config;
+import io.memberlist.JoinResult;
+import io.memberlist.Keyring;
+import io.memberlist.Memberlist;
+import io.memberlist.Node;
+import io.memberlist.NodeDetails;
+import io.memberlist.Problem;
+import io.memberlist.QueueSizes;
+import io.memberlist.TrafficObserver;
+import io.memberlist.channel.Channel;
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.metrics.Statistics;
+import io.memberlist.spring.observation.JoinObservation;
+import io.memberlist.spring.observation.LeaveObservation;
+import io.memberlist.spring.observation.MemberlistObservation;
+import io.memberlist.spring.observation.SendObservation;
+import io.memberlist.transport.Address;
+import io.memberlist.transport.AdvertisedAddress;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A decorator that observes joins, leaves and reliable sends, and delegates everything else. */
+public final class ObservedMemberlist implements Memberlist {
+
+  /**
+   * The conventions to use. Null selects the registry's global convention, or else the default.
+   *
+   * @param join the convention for join attempts
+   * @param leave the convention for leaves
+   * @param send the convention for reliable sends
+   */
+  public record Conventions(
+      JoinObservation.@Nullable Convention join,
+      LeaveObservation.@Nullable Convention leave,
+      SendObservation.@Nullable Convention send) {}
+
+  private final Memberlist target;
+  private final Supplier<ObservationRegistry> registry;
+  private final Supplier<Conventions> conventions;
+  private final IntSupplier attempts;
+
+  /**
+   * Creates a decorator for the given node.
+   *
+   * @param target the node
+   * @param registry records the observations
+   * @param conventions names and key values; looked up when they are needed
+   * @param attempts number of attempts to join since the node started
+   */
+  public ObservedMemberlist(
+      Memberlist target,
+      Supplier<ObservationRegistry> registry,
+      Supplier<Conventions> conventions,
+      IntSupplier attempts) {
+    this.target = target;
+    this.registry = registry;
+    this.conventions = conventions;
+    this.attempts = attempts;
+  }
+
+  @Override
+  public JoinResult join(Collection<String> seeds) {
+    return join().observe(() -> target.join(seeds));
+  }
+
+  @Override
+  public JoinResult join(Collection<String> seeds, Duration deadline) {
+    return join().observe(() -> target.join(seeds, deadline));
+  }
+
+  private Observation join() {
+    return MemberlistObservation.JOIN.observation(
+        conventions.get().join,
+        JoinObservation.DEFAULT_CONVENTION,
+        () -> new JoinObservation.Context(attempts.getAsInt() + 1),
+        registry.get());
+  }
+
+  @Override
+  public void leave(Duration timeout) {
+    MemberlistObservation.LEAVE
+        .observation(
+            conventions.get().leave,
+            LeaveObservation.DEFAULT_CONVENTION,
+            LeaveObservation.Context::new,
+            registry.get())
+        .observe(() -> target.leave(timeout));
+  }
+
+  @Override
+  public void sendReliable(Node to, byte[] message) {
+    MemberlistObservation.SEND
+        .observation(
+            conventions.get().send,
+            SendObservation.DEFAULT_CONVENTION,
+            () -> new SendObservation.Context(to.name()),
+            registry.get())
+        .observe(() -> target.sendReliable(to, message));
+  }
+
+  @Override
+  public void start() {
+    target.start();
+  }
+
+  @Override
+  public Optional<Throwable> failure() {
+    return target.failure();
+  }
+
+  @Override
+  public List<Problem> problems() {
+    return target.problems();
+  }
+
+  @Override
+  public Status status() {
+    return target.status();
+  }
+
+  @Override
+  public void updateNode(Duration timeout) {
+    target.updateNode(timeout);
+  }
+
+  @Override
+  public List<Node> members() {
+    return target.members();
+  }
+
+  @Override
+  public long membershipVersion() {
+    return target.membershipVersion();
+  }
+
+  @Override
+  public List<Node> allNodes() {
+    return target.allNodes();
+  }
+
+  @Override
+  public List<Node> missing() {
+    return target.missing();
+  }
+
+  @Override
+  public int numMembers() {
+    return target.numMembers();
+  }
+
+  @Override
+  public Optional<Node> node(String name) {
+    return target.node(name);
+  }
+
+  @Override
+  public Node localNode() {
+    return target.localNode();
+  }
+
+  @Override
+  public AdvertisedAddress advertisedAddress() {
+    return target.advertisedAddress();
+  }
+
+  @Override
+  public Optional<NodeDetails> details(String name) {
+    return target.details(name);
+  }
+
+  @Override
+  public int healthScore() {
+    return target.healthScore();
+  }
+
+  @Override
+  public Config config() {
+    return target.config();
+  }
+
+  @Override
+  public Statistics statistics() {
+    return target.statistics();
+  }
+
+  @Override
+  public void observe(@Nullable TrafficObserver observer) {
+    target.observe(observer);
+  }
+
+  @Override
+  public QueueSizes queues() {
+    return target.queues();
+  }
+
+  @Override
+  public Optional<Keyring> keyring() {
+    return target.keyring();
+  }
+
+  @Override
+  public Channel channel(String name, ChannelHandler handler) {
+    return target.channel(name, handler);
+  }
+
+  @Override
+  public void sendBestEffort(Node to, byte[] message) {
+    target.sendBestEffort(to, message);
+  }
+
+  @Override
+  public void sendToAddress(Address to, byte[] message) {
+    target.sendToAddress(to, message);
+  }
+
+  @Override
+  public Duration ping(String nodeName, InetSocketAddress address) {
+    return target.ping(nodeName, address);
+  }
+
+  @Override
+  public void verify(boolean incoming, boolean outgoing) {
+    target.verify(incoming, outgoing);
+  }
+
+  @Override
+  public void sync() {
+    target.sync();
+  }
+
+  @Override
+  public boolean forget(String name) {
+    return target.forget(name);
+  }
+
+  @Override
+  public void shutdown() {
+    target.shutdown();
+  }
+}

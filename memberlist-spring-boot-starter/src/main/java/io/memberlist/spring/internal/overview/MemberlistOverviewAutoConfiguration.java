@@ -1,0 +1,84 @@
+package io.memberlist.spring.internal.overview;
+
+import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.advice.MemberlistAdviceProperties;
+import io.memberlist.spring.internal.cache.UnsharedCaches;
+import io.memberlist.spring.internal.ownership.NodeOwnership;
+import io.memberlist.spring.internal.ui.OverviewSource;
+import jakarta.servlet.http.HttpSessionEvent;
+import jakarta.servlet.http.HttpSessionListener;
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * Auto-configuration for the overview of all instances, and for the advice that is logged when a
+ * second instance appears.
+ */
+@AutoConfiguration(after = MemberlistAutoConfiguration.class)
+@ConditionalOnBean(MemberlistAutoConfiguration.class)
+@ConditionalOnSingleCandidate(Memberlist.class)
+@RegisterReflectionForBinding(MemberlistAdviceProperties.class)
+public final class MemberlistOverviewAutoConfiguration {
+
+  MemberlistOverviewAutoConfiguration() {}
+
+  /**
+   * Creates the overview eagerly, because it must answer the other instances' requests for a status
+   * report.
+   */
+  @Bean
+  @Lazy(false)
+  Overview memberlistOverview(Memberlist memberlist, ConfigurableApplicationContext context) {
+    // Ownership is not injected, because creating that bean makes this instance own keys.
+    return new Overview(
+        memberlist,
+        context,
+        () -> NodeOwnership.ifTakingPart(context.getBeanFactory()).map(NodeOwnership::ownership),
+        () -> UnsharedCaches.in(context.getBeanFactory()));
+  }
+
+  @Lazy
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(OverviewSource.class)
+  static class LivePage {
+
+    @Bean
+    OverviewSource memberlistUiOverview(Overview overview) {
+      return new OverviewSource(overview::instances, overview::owner);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+  static class Sessions {
+
+    /**
+     * Tells the overview about the first HTTP session. It looks the overview up lazily, because the
+     * web server creates its listeners before other beans.
+     */
+    @Bean
+    static HttpSessionListener memberlistSessionListener(ObjectProvider<Overview> overview) {
+      return new HttpSessionListener() {
+        private volatile boolean told;
+
+        @Override
+        public void sessionCreated(HttpSessionEvent event) {
+          if (!told) {
+            told = true;
+            overview.ifAvailable(Overview::servletSessionCreated);
+          }
+        }
+      };
+    }
+  }
+}

@@ -1,0 +1,448 @@
+package io.memberlist.spring.internal.cache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.mock;
+import static org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME;
+
+import io.memberlist.cluster.internal.eviction.Eviction;
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.events.MemberlistClusterEventsAutoConfiguration;
+import io.memberlist.spring.internal.status.CacheStatus;
+import io.memberlist.spring.internal.status.FeatureStatus;
+import io.memberlist.spring.test.TestApplication;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.lang.ref.WeakReference;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.support.NoOpCache;
+import org.springframework.cache.support.NoOpCacheManager;
+import org.springframework.cache.support.SimpleCacheManager;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Which caches are shared, with and without a list, and what the start says of the others. */
+@ExtendWith(OutputCaptureExtension.class)
+class WhichCachesTest {
+
+  private static final String ENABLED = "memberlist.cache-eviction.enabled=true";
+
+  private final ApplicationContextRunner runner =
+      new ApplicationContextRunner()
+          .withConfiguration(
+              AutoConfigurations.of(
+                  MemberlistAutoConfiguration.class,
+                  MemberlistClusterEventsAutoConfiguration.class,
+                  MemberlistCacheEvictionAutoConfiguration.class))
+          .withPropertyValues("memberlist.auto-startup=false");
+
+  @Configuration(proxyBeanMethods = false)
+  @EnableCaching
+  static class Dynamic {
+    @Bean
+    CacheManager cacheManager() {
+      return new CaffeineCacheManager();
+    }
+  }
+
+  static class Prices {
+    @Cacheable("prices")
+    public int of(String sku) {
+      return 1;
+    }
+  }
+
+  private static TestApplication start(String name, String application, String... more) {
+    var all = new ArrayList<>(List.of(more));
+    all.addAll(
+        List.of(ENABLED, "memberlist.name=" + name, "spring.application.name=" + application));
+    return TestApplication.startWithoutWeb(List.of(Dynamic.class), all.toArray(String[]::new));
+  }
+
+  private static Cache cache(ApplicationContext context, String name) {
+    return context.getBean(CacheManager.class).getCache(name);
+  }
+
+  @Test
+  @Tag("boot")
+  void withoutAListALaterCacheIsSharedAmongOwnInstancesOnly(CapturedOutput output) {
+    try (var a = start("a", "shop");
+        var b = start("b", "shop", "memberlist.join.seeds=" + a.seed());
+        var other =
+            start(
+                "other",
+                "billing",
+                "memberlist.join.seeds=" + a.seed(),
+                "memberlist.cache-eviction.caches=later,last");
+        var lagging =
+            start(
+                "lagging",
+                "shop",
+                "memberlist.join.seeds=" + a.seed(),
+                "memberlist.cache-eviction.caches=last")) {
+      var all = List.of(a, b, other, lagging);
+      await().until(() -> all.stream().allMatch(each -> each.memberlist().numMembers() == 4));
+      for (var each : all) {
+        List.of("tea", "rum", "gin").forEach(key -> cache(each.context(), "later").put(key, 1));
+        cache(each.context(), "last").put("end", 1);
+      }
+
+      cache(other.context(), "later").evict("gin");
+      cache(a.context(), "later").evict("tea");
+      cache(a.context(), "later").evict("wine");
+      cache(a.context(), "last").evict("end");
+
+      await().until(() -> cache(b.context(), "last").get("end") == null);
+      await().until(() -> cache(lagging.context(), "last").get("end") == null);
+      assertThat(cache(b.context(), "later").get("tea")).isNull();
+      assertThat(cache(b.context(), "later").get("rum")).isNotNull();
+      assertThat(cache(b.context(), "later").get("gin")).isNotNull();
+      assertThat(cache(other.context(), "later").get("tea")).isNotNull();
+      assertThat(output).containsOnlyOnce("shares the evictions of cache 'later', but this one");
+
+      b.memberlist().shutdown();
+      b.memberlist().start();
+
+      var status = b.context().getBean(CacheEvictions.class);
+      await().until(() -> status.sharedCaches().stream().noneMatch(c -> c.clears().isEmpty()));
+      assertThat(FeatureStatus.ofAll(b.context().getBeanFactory())).contains(status);
+      assertThat(status.sharedCaches())
+          .extracting(CacheStatus::name)
+          .containsExactly("last", "later");
+      assertThat(status.sharedCaches().get(1).clears())
+          .extracting(CacheStatus.Clear::cause)
+          .contains("restarted");
+      var meters = b.context().getBean(MeterRegistry.class);
+      assertThat(meters.find("memberlist.cache.clears").tag("cache", "later").meters())
+          .isNotEmpty();
+      assertThat(meters.find("memberlist.cache.overflows").tag("cache", "later").meters())
+          .isNotEmpty();
+    }
+  }
+
+  @Test
+  void theStartNamesTheCachesThatItLeavesOut(CapturedOutput output) {
+    var unknown = new SimpleCacheManager();
+    unknown.setCaches(List.of(new NoOpCache("custom")));
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.shared-store-managers=remote")
+        .withBean(
+            "local",
+            CacheManager.class,
+            () -> new ConcurrentMapCacheManager("prices", SERVICE_INSTANCE_CACHE_NAME))
+        .withBean("remote", CacheManager.class, () -> new ConcurrentMapCacheManager("sessions"))
+        .withBean("unknown", CacheManager.class, () -> unknown)
+        .run(
+            context ->
+                assertThat(context.getBean(CacheEvictions.class).names())
+                    .containsExactly("prices"));
+
+    assertThat(output).contains("use one store: [sessions]", "The caches [custom] are left out");
+  }
+
+  @Test
+  void aReceivedEvictionLeavesTheCachesOfANamedManagerAlone() {
+    runner
+        .withPropertyValues(
+            ENABLED,
+            "memberlist.cache-eviction.caches=prices",
+            "memberlist.cache-eviction.shared-store-managers=remote")
+        .withBean("local", CacheManager.class, () -> new ConcurrentMapCacheManager("prices"))
+        .withBean("remote", CacheManager.class, () -> new ConcurrentMapCacheManager("prices"))
+        .run(
+            context -> {
+              var local = context.getBean("local", CacheManager.class).getCache("prices");
+              var remote = context.getBean("remote", CacheManager.class).getCache("prices");
+              local.put("tea", 1);
+              remote.put("tea", 1);
+
+              Evictions.receive(context, new Eviction("prices", null));
+
+              assertThat(local.get("tea")).isNull();
+              assertThat(remote.get("tea")).isNotNull();
+            });
+  }
+
+  @Test
+  void aMisspeltManagerFailsTheStart() {
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.shared-store-managers=remtoe")
+        .withUserConfiguration(Dynamic.class)
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasMessageContainingAll("shared-store-managers", "remtoe"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"prices stock", "\"prices,stock\"", " 'prices' , stock "})
+  void theListIsReadLikeEveryOther(String list) {
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.caches=" + list)
+        .withUserConfiguration(Dynamic.class)
+        .run(
+            context ->
+                assertThat(context.getBean(CacheEvictions.class).names())
+                    .containsExactly("prices", "stock"));
+  }
+
+  @Test
+  void aListedNameMayStillHaveABlank(CapturedOutput output) {
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.caches=daily prices")
+        .withBean(CacheManager.class, () -> new ConcurrentMapCacheManager("daily prices"))
+        .run(
+            context -> {
+              cache(context, "daily prices").evict("tea");
+              assertThat(context.getBean(CacheEvictions.class).names()).contains("daily prices");
+            });
+
+    assertThat(output).doesNotContain("Unknown cache");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"logins tokens", "\"logins,tokens\"", " 'logins' , tokens "})
+  void excludedCachesAreNeitherSharedNorAdvised(String list, CapturedOutput output) {
+    var excluding =
+        runner
+            .withPropertyValues("memberlist.cache-eviction.exclude=" + list)
+            .withBean(
+                CacheManager.class,
+                () -> new ConcurrentMapCacheManager("prices", "logins", "tokens"));
+
+    excluding.run(
+        context ->
+            assertThat(UnsharedCaches.in(context.getBeanFactory())).containsExactly("prices"));
+    for (var listed : List.of("", "prices,logins")) {
+      excluding
+          .withPropertyValues(ENABLED, "memberlist.cache-eviction.caches=" + listed)
+          .run(
+              context -> {
+                var evictions = context.getBean(CacheEvictions.class);
+                assertThat(evictions.names()).containsExactly("prices");
+                assertThat(evictions.settings())
+                    .containsEntry("memberlist.cache-eviction.exclude", "logins, tokens");
+                assertThat(UnsharedCaches.in(context.getBeanFactory())).isEmpty();
+              });
+    }
+    assertThat(output.toString().lines().filter(line -> line.contains("Sharing the evictions")))
+        .hasSize(2)
+        .allMatch(line -> line.contains("A shared cache may be emptied at any time"))
+        .allMatch(line -> line.contains("Excluded: [logins, tokens]"));
+    assertThat(output).doesNotContain("Unknown cache");
+  }
+
+  @Test
+  void anExclusionOfACacheThatCodeCreatesLaterIsNoWarning(CapturedOutput output) {
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.exclude=failed-logins,pins")
+        .withUserConfiguration(Dynamic.class, Prices.class)
+        .run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(output.toString().lines().filter(line -> line.contains("does not exist yet")))
+        .hasSize(2)
+        .allMatch(line -> line.contains("INFO"));
+    assertThat(output).doesNotContain("Unknown cache");
+  }
+
+  @Test
+  void withCachingSwitchedOffNothingIsSaidToBeShared(CapturedOutput output) {
+    runner
+        .withPropertyValues(ENABLED)
+        .withBean(CacheManager.class, NoOpCacheManager::new)
+        .run(
+            context -> assertThat(output).contains("no cache is shared").doesNotContain("Sharing"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"prcies", "price", "PRICES", "prizes"})
+  void aMisspeltExclusionIsWarnedOf(String name, CapturedOutput output) {
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.exclude=" + name)
+        .withUserConfiguration(Dynamic.class, Prices.class)
+        .run(
+            context ->
+                assertThat(output)
+                    .contains("Unknown cache '" + name + "' in memberlist.cache-eviction.exclude"));
+  }
+
+  @Test
+  void aLaterCacheOfAnUnknownKindIsWarnedOfOnce(CapturedOutput output) {
+    var decorating =
+        new CaffeineCacheManager() {
+          @Override
+          public Cache getCache(String name) {
+            return name.equals("off")
+                ? new NoOpCache(name)
+                : mock(Cache.class, delegatesTo(super.getCache(name)));
+          }
+        };
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.exclude=logins")
+        .withBean(CacheManager.class, () -> decorating)
+        .run(
+            context ->
+                List.of("later", "later", "logins", "off").forEach(name -> cache(context, name)));
+
+    assertThat(output)
+        .containsOnlyOnce("are left out of cache eviction")
+        .contains(
+            "The caches [later] are left out",
+            "list all caches in",
+            "except those that must never be emptied");
+  }
+
+  private static CacheManager managerOfUnknownCacheOver(Object store) {
+    var manager = new SimpleCacheManager();
+    Cache cache =
+        new NoOpCache("own") {
+          @Override
+          public Object getNativeCache() {
+            return store;
+          }
+        };
+    manager.setCaches(List.of(cache));
+    return manager;
+  }
+
+  @Test
+  void anUnknownCacheStopsTheStartupOnlyIfItIsCertainToGoStale() {
+    var enabled = runner.withPropertyValues(ENABLED);
+    var local =
+        enabled.withBean(
+            CacheManager.class, () -> managerOfUnknownCacheOver(new ConcurrentHashMap<>()));
+
+    local.run(it -> assertThat(it).getFailure().hasMessageContaining("[own] are left out"));
+    for (var remedy : List.of("caches", "exclude")) {
+      local
+          .withPropertyValues("memberlist.cache-eviction." + remedy + "=own")
+          .run(it -> assertThat(it).hasNotFailed());
+    }
+    enabled
+        .withBean(CacheManager.class, () -> managerOfUnknownCacheOver("a remote store"))
+        .run(it -> assertThat(it).hasNotFailed());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "own"})
+  void aCacheThatHidesItsStoreDoesNotStopTheStartup(String listed) {
+    var manager = new SimpleCacheManager();
+    Cache cache =
+        new NoOpCache("own") {
+          @Override
+          public Object getNativeCache() {
+            throw new UnsupportedOperationException();
+          }
+        };
+    manager.setCaches(List.of(cache));
+
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.caches=" + listed)
+        .withBean(CacheManager.class, () -> manager)
+        .run(it -> assertThat(it).hasNotFailed());
+  }
+
+  @Test
+  @Tag("boot")
+  void aRemovedCacheGoesWithItsMeters() {
+    try (var alone = TestApplication.startWithoutWeb(List.of(Dynamic.class), ENABLED)) {
+      var manager = alone.context().getBean(CaffeineCacheManager.class);
+      var meters = alone.context().getBean(MeterRegistry.class);
+      var store = new WeakReference<>(manager.getCache("tenant").getNativeCache());
+      assertThat(meters.getMeters()).anyMatch(it -> "tenant".equals(it.getId().getTag("cache")));
+
+      manager.removeCache("tenant");
+
+      assertThat(meters.getMeters()).noneMatch(it -> "tenant".equals(it.getId().getTag("cache")));
+      await()
+          .until(
+              () -> {
+                System.gc();
+                return store.get() == null;
+              });
+    }
+  }
+
+  static class Second {
+    @Bean(defaultCandidate = false)
+    CacheManager second() {
+      return new ConcurrentMapCacheManager();
+    }
+  }
+
+  @Test
+  @Tag("boot")
+  void aResetClearsOneManagersCachesOnTheOthersAndTheEndpointClearsAll() throws Exception {
+    List<Class<?>> sources = List.of(Dynamic.class, Second.class);
+    var exposed = "management.endpoints.web.exposure.include=caches";
+    try (var a = TestApplication.start(sources, ENABLED, exposed, "memberlist.name=a");
+        var b =
+            TestApplication.startWithoutWeb(
+                sources, ENABLED, "memberlist.name=b", "memberlist.join.seeds=" + a.seed())) {
+      await().until(() -> a.memberlist().numMembers() == 2);
+      var first = b.context().getBean("cacheManager", CacheManager.class).getCache("prices");
+      var second = b.context().getBean("second", CacheManager.class).getCache("stock");
+      List.of(first, second).forEach(cache -> cache.put("tea", 1));
+
+      a.context().getBean(CaffeineCacheManager.class).resetCaches();
+      await().until(() -> first.get("tea") == null);
+      assertThat(second.get("tea")).isNotNull();
+
+      var address = URI.create("http://127.0.0.1:" + a.port() + "/actuator/caches");
+      var request = HttpRequest.newBuilder(address).DELETE().build();
+      var response = HttpClient.newHttpClient().send(request, BodyHandlers.discarding());
+      assertThat(response.statusCode()).isEqualTo(204);
+      await().until(() -> second.get("tea") == null);
+    }
+  }
+
+  @Test
+  void aListWithoutTheSwitchIsWarnedOf(CapturedOutput output) {
+    var listed = runner.withPropertyValues("memberlist.cache-eviction.caches[0]=prices");
+
+    listed
+        .withPropertyValues("memberlist.cache-eviction.enabled=false")
+        .run(context -> assertThat(output).doesNotContain("no eviction is shared"));
+    listed.run(context -> assertThat(output).contains("no eviction is shared"));
+  }
+
+  @Test
+  void localCachesThatAreNotSharedAreNamedBeforeTheirFirstUse() {
+    var caching = runner.withUserConfiguration(Dynamic.class, Prices.class);
+
+    caching.run(
+        context ->
+            assertThat(UnsharedCaches.in(context.getBeanFactory())).containsExactly("prices"));
+    caching
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction.caches=stock")
+        .run(
+            context ->
+                assertThat(UnsharedCaches.in(context.getBeanFactory())).containsExactly("prices"));
+    caching
+        .withPropertyValues(ENABLED)
+        .run(context -> assertThat(UnsharedCaches.in(context.getBeanFactory())).isEmpty());
+  }
+}

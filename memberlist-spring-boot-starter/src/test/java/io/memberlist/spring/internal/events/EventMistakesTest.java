@@ -1,0 +1,171 @@
+package io.memberlist.spring.internal.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.memberlist.channel.ChannelHandler;
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.cluster.ClusterEvent;
+import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.internal.actuate.MemberlistMetricsAutoConfiguration;
+import io.memberlist.spring.internal.status.FeatureStatus;
+import io.memberlist.test.VirtualCluster;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationListener;
+
+/** Mistakes that would otherwise pass without a word. */
+@ExtendWith(OutputCaptureExtension.class)
+class EventMistakesTest {
+
+  @ClusterEvent("accessors")
+  static final class Accessors {
+    private String id;
+
+    String id() {
+      return id;
+    }
+
+    public String getKind() {
+      return "order";
+    }
+  }
+
+  @ClusterEvent("constructors")
+  public static final class Constructors {
+    private final String id;
+
+    public Constructors(String id, int count) {
+      this.id = id + count;
+    }
+
+    public Constructors(long id, long count) {
+      this.id = id + "/" + count;
+    }
+
+    public String getId() {
+      return id;
+    }
+  }
+
+  @ClusterEvent("nested")
+  record Nested(List<Accessors> lines) {}
+
+  @ClusterEvent("sound")
+  record Sound(String id, List<Integer> counts, @JsonIgnore String secret) {}
+
+  @ClusterEvent("plain")
+  record Plain(String id) {}
+
+  private final ApplicationContextRunner runner =
+      new ApplicationContextRunner()
+          .withConfiguration(
+              AutoConfigurations.of(
+                  MemberlistAutoConfiguration.class,
+                  MemberlistClusterEventsAutoConfiguration.class))
+          .withPropertyValues("memberlist.standalone=true");
+
+  private static List<String> lines(CapturedOutput output, String text) {
+    return output.getOut().lines().filter(line -> line.contains(text)).toList();
+  }
+
+  @Test
+  void aTypeThatCannotBeReadBackIsNamedOnceWithItsRemedy(CapturedOutput output) {
+    var filled = new Accessors();
+    filled.id = "7";
+    runner.run(
+        context -> {
+          var publisher = context.getBean(ClusterEventPublisher.class);
+          publisher.publish(new Accessors());
+          for (int i = 0; i < 2; i++) {
+            publisher.publish(filled);
+            publisher.publish(new Constructors(1, 2));
+            publisher.publish(new Nested(List.of(filled)));
+            publisher.publish(new Sound("7", List.of(1), "secret"));
+          }
+        });
+
+    assertThat(lines(output, "cannot read cluster event"))
+        .allMatch(line -> line.contains("Make it a record"))
+        .satisfiesExactly(
+            line -> assertThat(line).contains(Accessors.class.getName(), "Accessors.id"),
+            line -> assertThat(line).contains(Constructors.class.getName(), "Jackson fails"),
+            line -> assertThat(line).contains(Nested.class.getName(), "Accessors.id"));
+  }
+
+  @Test
+  void onlyAnEventGivenToSpringsPublisherIsSaidToStayLocal(CapturedOutput output) {
+    runner.run(
+        context -> {
+          var heard = new CopyOnWriteArrayList<Object>();
+          context.addApplicationListener(ApplicationListener.forPayload(heard::add));
+          context.getBean(ClusterEventPublisher.class).publish(new Nested(List.of()));
+          context.publishEvent(new Plain("1"));
+          context.publishEvent(new Plain("2"));
+          context.publishEvent("no cluster event");
+          await().until(() -> heard.contains(new Nested(List.of())));
+
+          assertThat(heard).contains(new Plain("1"), new Plain("2"));
+          assertThat(FeatureStatus.ofAll(context.getBeanFactory()))
+              .anyMatch(status -> status.eventBacklog().isPresent());
+        });
+
+    assertThat(lines(output, "Spring's own publisher"))
+        .singleElement()
+        .asString()
+        .contains(Plain.class.getName(), "ClusterEventPublisher");
+  }
+
+  @Test
+  void eventsBehindAHungListenerShowInTheMeters() {
+    var free = new CompletableFuture<Void>();
+    runner
+        .withConfiguration(AutoConfigurations.of(MemberlistMetricsAutoConfiguration.class))
+        .run(
+            context -> {
+              var registry = new SimpleMeterRegistry();
+              context
+                  .getBean("memberlistClusterMetersOfStarter", MeterBinder.class)
+                  .bindTo(registry);
+              var waiting = registry.get("memberlist.cluster.events.waiting").gauge();
+              var oldest = registry.get("memberlist.cluster.events.oldest").gauge();
+              context.addApplicationListener(ApplicationListener.forPayload(event -> free.join()));
+
+              try {
+                for (int i = 0; i < 3; i++) {
+                  context.getBean(ClusterEventPublisher.class).publish(new Plain("" + i));
+                }
+                await().until(() -> waiting.value() == 2 && oldest.value() > 0);
+              } finally {
+                free.complete(null);
+              }
+
+              await().until(() -> waiting.value() == 0 && oldest.value() == 0);
+            });
+  }
+
+  @Test
+  void aChannelThatCannotBeOpenedIsReported(CapturedOutput output) {
+    try (var cluster = VirtualCluster.of(1).nodes(1).started()) {
+      var node = cluster.node(1).memberlist();
+      node.channel(EventChannel.NAME, ChannelHandler.NONE);
+
+      new EventMember(node);
+
+      assertThat(lines(output, "neither sent nor received"))
+          .singleElement()
+          .asString()
+          .contains("already open");
+    }
+  }
+}

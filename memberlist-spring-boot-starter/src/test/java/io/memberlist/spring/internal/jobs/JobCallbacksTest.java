@@ -1,0 +1,184 @@
+package io.memberlist.spring.internal.jobs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.cluster.RunOnCoordinator;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.context.support.SimpleThreadScope;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
+import reactor.core.publisher.Mono;
+
+/** What becomes of a job when Spring creates and destroys its bean. */
+@ExtendWith(OutputCaptureExtension.class)
+class JobCallbacksTest {
+
+  private static final String YEARLY = "0 0 0 1 1 *";
+
+  private final ApplicationContextRunner runner =
+      new ApplicationContextRunner()
+          .withConfiguration(
+              AutoConfigurations.of(
+                  TaskSchedulingAutoConfiguration.class,
+                  MemberlistAutoConfiguration.class,
+                  MemberlistCoordinatorAutoConfiguration.class))
+          .withUserConfiguration(Scheduling.class)
+          .withPropertyValues(
+              "memberlist.bind-addr=127.0.0.1",
+              "memberlist.bind-port=0",
+              "memberlist.leave.propagation-delay=0",
+              "memberlist.auto-startup=false");
+
+  @EnableScheduling
+  static class Scheduling {}
+
+  static class Feed implements InitializingBean, DisposableBean {
+    @PostConstruct
+    @Scheduled(cron = YEARLY)
+    @RunOnCoordinator
+    public void load() {}
+
+    @PreDestroy
+    @Scheduled(cron = YEARLY)
+    @RunOnCoordinator
+    public void flush() {}
+
+    @Override
+    @RunOnCoordinator(calledOnEveryInstance = true)
+    public void afterPropertiesSet() {}
+
+    @Override
+    @RunOnCoordinator(calledOnEveryInstance = true)
+    public void destroy() {}
+
+    @RunOnCoordinator(calledOnEveryInstance = true)
+    public void open() {}
+
+    @PostConstruct
+    @Scheduled(cron = YEARLY)
+    public void unguarded() {}
+
+    @Scheduled(cron = YEARLY)
+    @RunOnCoordinator
+    public void ordinary() {}
+  }
+
+  @Test
+  void eachGuardedMethodThatSpringCallsWithoutTheProxyIsWarnedOfOnce(CapturedOutput output) {
+    runner
+        .withBean("one", Feed.class, Feed::new, bean -> bean.setInitMethodName("open"))
+        .withBean("other", Feed.class, Feed::new)
+        .run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(output.toString().lines().filter(line -> line.contains("runs on every instance")))
+        .allMatch(line -> line.contains("WARN"))
+        .map(line -> line.replaceAll(".*Feed\\.(\\w+) has .*", "$1"))
+        .containsExactlyInAnyOrder("load", "flush", "afterPropertiesSet", "destroy", "open");
+  }
+
+  static class Named {
+    @Scheduled(cron = YEARLY)
+    @RunOnCoordinator(name = "${jobs.name}")
+    public void variable() {}
+
+    @Scheduled(cron = YEARLY)
+    @RunOnCoordinator(name = "billing")
+    public void constant() {}
+  }
+
+  @Test
+  void aPlaceholderInAJobsNameIsWarnedOfOnce(CapturedOutput output) {
+    runner
+        .withPropertyValues("jobs.name=export")
+        .withBean("exports", Named.class)
+        .run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(output.toString().lines().filter(line -> line.contains("is not resolved")))
+        .singleElement()
+        .asString()
+        .contains("WARN", "'exports'", "${jobs.name}");
+  }
+
+  static class Plain {
+    @Scheduled(cron = YEARLY)
+    public void cron() {}
+  }
+
+  static class Guarded {
+    @Scheduled(cron = YEARLY)
+    @Scheduled(fixedRate = 3_600_000, initialDelay = 3_600_000)
+    @RunOnCoordinator
+    public void twice() {}
+
+    @Scheduled(fixedDelay = 3_600_000, initialDelay = 3_600_000)
+    @RunOnCoordinator
+    public Mono<Void> reactive() {
+      return Mono.empty();
+    }
+  }
+
+  static class BesideAJobThatIsOff extends Plain {
+    @Scheduled(cron = "-")
+    @RunOnCoordinator
+    public void off() {}
+  }
+
+  static class BesideAGuardedCall extends Plain {
+    @RunOnCoordinator(calledOnEveryInstance = true)
+    public void called() {}
+  }
+
+  /** Spring Cloud's refresh scope destroys its beans as this scope does. */
+  @ParameterizedTest
+  @ValueSource(
+      classes = {Plain.class, Guarded.class, BesideAJobThatIsOff.class, BesideAGuardedCall.class})
+  void afterARefreshOnlyTheNewBeanHasTasks(Class<?> type) {
+    var destructions = new ArrayList<Runnable>();
+    var scope =
+        new SimpleThreadScope() {
+          @Override
+          public void registerDestructionCallback(String name, Runnable callback) {
+            destructions.add(callback);
+          }
+        };
+    runner
+        .withInitializer(
+            context -> {
+              context.getBeanFactory().registerScope("refreshed", scope);
+              ((GenericApplicationContext) context)
+                  .registerBean("export", type, bean -> bean.setScope("refreshed"));
+            })
+        .run(
+            context -> {
+              var holder = context.getBean(ScheduledTaskHolder.class);
+              context.getBean("export");
+              var old = List.copyOf(holder.getScheduledTasks());
+
+              destructions.forEach(Runnable::run);
+              scope.remove("export");
+              context.getBean("export");
+
+              assertThat(old).isNotEmpty().allMatch(task -> task.nextExecution() == null);
+              assertThat(holder.getScheduledTasks())
+                  .hasSameSizeAs(old)
+                  .allMatch(task -> task.nextExecution() != null);
+            });
+  }
+}

@@ -1,0 +1,17 @@
+package io.memberlist.spring.internal.ui;
+
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Asks the instances of the application for the page. Neither function blocks, and each answer is a
+ * JSON object in the form of a map.
+ *
+ * @param instances asks all instances for their state
+ * @param owner looks up the owner of a key
+ */
+public record OverviewSource(
+    Supplier<CompletableFuture<Map<String, Object>>> instances,
+    Function<String, CompletableFuture<Map<String, Object>>> owner) {}

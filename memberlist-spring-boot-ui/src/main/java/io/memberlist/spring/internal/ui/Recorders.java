@@ -1,0 +1,55 @@
+package io.memberlist.spring.internal.ui;
+
+import java.time.Clock;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Holds the {@link ViewRecorder} of every view. */
+public final class Recorders {
+
+  private final Map<String, ViewRecorder> byView = new ConcurrentHashMap<>();
+  private final Clock clock;
+  private volatile UnaryOperator<String> firstName = UnaryOperator.identity();
+
+  /** Creates recorders that use the system clock. */
+  public Recorders() {
+    this(Clock.systemUTC());
+  }
+
+  Recorders(Clock clock) {
+    this.clock = clock;
+  }
+
+  /** Returns the recorder of a view, creating it on first use. */
+  public ViewRecorder of(String view) {
+    return byView.computeIfAbsent(firstName.apply(view), name -> new ViewRecorder(clock));
+  }
+
+  /** Returns the recorder of the local view, which keeps it if its node is renamed at the join. */
+  public ViewRecorder ofLocal(String name, Supplier<String> currentName) {
+    var recorder = of(name);
+    firstName = view -> view.equals(currentName.get()) ? name : view;
+    return recorder;
+  }
+
+  /** Adds an entry to the timeline of every view. */
+  public void note(String kind, @Nullable String node, @Nullable String text) {
+    byView.values().forEach(recorder -> recorder.note(kind, node, text));
+  }
+
+  /**
+   * Records a network command in every view, as a timeline entry and as a step of the open or next
+   * incident.
+   */
+  public void network(String text) {
+    byView.values().forEach(recorder -> recorder.network(text));
+  }
+
+  /** Records an unanswered probe in every view. */
+  void unanswered(TrafficMonitor.FailedProbe failure) {
+    byView.values().forEach(recorder -> recorder.unanswered(failure));
+  }
+}
