@@ -29,7 +29,7 @@ import org.springframework.core.env.Environment;
  * Reports whether the node is a member of a large enough cluster. It reads a snapshot and never
  * blocks.
  */
-public final class NodeHealth implements Supplier<HealthReport> {
+final class NodeHealth implements Supplier<HealthReport> {
 
   private static final String DOWN = "DOWN";
   private static final String OUT_OF_SERVICE = "OUT_OF_SERVICE";
@@ -47,7 +47,7 @@ public final class NodeHealth implements Supplier<HealthReport> {
    */
   private volatile @Nullable Instant settledStart;
 
-  public NodeHealth(
+  NodeHealth(
       Memberlist memberlist,
       MemberlistProperties.Health settings,
       boolean unknownAtStart,
@@ -63,7 +63,7 @@ public final class NodeHealth implements Supplier<HealthReport> {
   }
 
   /** Returns a check for each node of the application, and none if the starter is disabled. */
-  public static HealthChecks ofAll(ConfigurableListableBeanFactory beans) {
+  static HealthChecks ofAll(ConfigurableListableBeanFactory beans) {
     var checks = new LinkedHashMap<String, Supplier<HealthReport>>();
     var board = beans.getBeanProvider(JoinBoard.class).getIfAvailable();
     if (board != null) {

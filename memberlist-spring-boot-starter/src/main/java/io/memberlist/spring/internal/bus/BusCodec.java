@@ -21,7 +21,7 @@ import org.springframework.messaging.support.MessageBuilder;
  * which knows only the event types found by the bus's class path scan. Acknowledgements use
  * MessagePack instead, because reading their JSON would load whatever class it names.
  */
-public final class BusCodec {
+final class BusCodec {
 
   /**
    * Matches the event's {@code type} field at the start of the JSON, where Jackson writes it. If
@@ -38,7 +38,7 @@ public final class BusCodec {
       new ConcurrentHashMap<>();
 
   /** Creates a codec that writes with {@code json} and reads with the bus's {@code converter}. */
-  public BusCodec(ClusterEventCodec json, MessageConverter converter) {
+  BusCodec(ClusterEventCodec json, MessageConverter converter) {
     this.json = json;
     this.converter = converter;
   }

@@ -34,8 +34,7 @@ import org.springframework.util.ReflectionUtils;
  * includes the sender, which acknowledges and traces its own events when they come back. Each
  * receiver matches the destination itself.
  */
-public final class MemberlistBusBridge
-    implements BusBridge, FeatureStatus, NodeUser, AutoCloseable {
+final class MemberlistBusBridge implements BusBridge, FeatureStatus, NodeUser, AutoCloseable {
 
   private static final Field ORIGIN =
       Objects.requireNonNull(
@@ -50,7 +49,7 @@ public final class MemberlistBusBridge
   private final RelayChannel channel;
 
   /** Opens the channel. */
-  public MemberlistBusBridge(
+  MemberlistBusBridge(
       Memberlist node,
       String destination,
       BusCodec codec,
@@ -80,7 +79,7 @@ public final class MemberlistBusBridge
     return Map.of("spring.cloud.bus.destination", destination);
   }
 
-  public Losses losses() {
+  Losses losses() {
     return losses;
   }
 

@@ -35,14 +35,14 @@ import org.springframework.util.StringUtils;
  * cache cannot distinguish a {@code @CachePut}, which makes other instances' values stale, from the
  * put after a miss. Also, a resolver may return caches that belong to no manager bean.
  */
-public final class CacheAnnotations {
+final class CacheAnnotations {
 
   private static final String JCACHE = "org.springframework.cache.jcache.interceptor.";
   private static final String CACHE_RESULT = JCACHE + "CacheResultOperation";
 
   private final SharedCaches caches;
 
-  public CacheAnnotations(SharedCaches caches) {
+  CacheAnnotations(SharedCaches caches) {
     this.caches = caches;
   }
 
@@ -123,7 +123,7 @@ public final class CacheAnnotations {
   }
 
   /** Intercepts the resolvers of an aspect. Call it once all beans exist. */
-  public void install(AbstractCacheInvoker aspect, BeanFactory beans) {
+  void install(AbstractCacheInvoker aspect, BeanFactory beans) {
     if (aspect instanceof CacheAspectSupport spring) {
       installInSpring(spring, beans);
     } else if (aspect.getClass().getName().contains("JCache") && !NativeDetector.inNativeImage()) {

@@ -21,7 +21,7 @@ import org.springframework.util.ClassUtils;
  * that is safe. Any other shared cache gets its proxy when it is obtained from a manager or a
  * resolver.
  */
-public final class CacheBeans implements SmartInstantiationAwareBeanPostProcessor {
+final class CacheBeans implements SmartInstantiationAwareBeanPostProcessor {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -35,12 +35,12 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
   private @Nullable FinalManagers finalManagers;
   private @Nullable ConfigurableApplicationContext context;
 
-  public CacheBeans(SharedCaches caches) {
+  CacheBeans(SharedCaches caches) {
     this.caches = caches;
   }
 
   /** Registers this post-processor. Call it before the managers and their users are created. */
-  public void install(ConfigurableListableBeanFactory beans) {
+  void install(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
     finalManagers = FinalManagers.makeInjectable(beans);
     beans.addBeanPostProcessor(this);
@@ -50,12 +50,12 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
    * Sets the context in which to register the listener methods of managers that cannot be
    * subclassed.
    */
-  public void setContext(ConfigurableApplicationContext context) {
+  void setContext(ConfigurableApplicationContext context) {
     this.context = context;
   }
 
   /** Notes that the singletons exist. The creation of a later bean never fails for its proxy. */
-  public void started() {
+  void started() {
     if (finalManagers != null) {
       finalManagers.started();
     }
@@ -69,7 +69,7 @@ public final class CacheBeans implements SmartInstantiationAwareBeanPostProcesso
   }
 
   /** Returns the object to use in place of a fully initialised bean. */
-  public Object initialized(Object bean, String name) {
+  Object initialized(Object bean, String name) {
     var given = early.remove(name);
     if (given == null) {
       return proxy(bean, name);

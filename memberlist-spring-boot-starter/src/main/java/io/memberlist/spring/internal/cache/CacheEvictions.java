@@ -289,12 +289,12 @@ public final class CacheEvictions
   }
 
   /** Reports the name of each current and future shared cache, and of each that is removed. */
-  public void watchNames(Consumer<String> shared, Consumer<String> removed) {
+  void watchNames(Consumer<String> shared, Consumer<String> removed) {
     caches.watch(shared, removed);
   }
 
   /** Returns whether a local cache of that name is shared, or will be once it exists. */
-  public boolean selects(String cache) {
+  boolean selects(String cache) {
     return !off && caches.selects(cache);
   }
 
@@ -312,7 +312,7 @@ public final class CacheEvictions
    * Returns how many cluster events were delivered before their sender's earlier evictions had been
    * applied, usually because the wait for those evictions timed out.
    */
-  public long waitTimeouts() {
+  long waitTimeouts() {
     return waitTimeouts.get();
   }
 
@@ -325,12 +325,12 @@ public final class CacheEvictions
   }
 
   /** Returns how many recent misses of a cache were forgotten for lack of room. */
-  public long forgottenMisses(String cache) {
+  long forgottenMisses(String cache) {
     return caches.forgottenMisses(cache);
   }
 
   /** Returns how often a cache was cleared here because evictions may have been missing. */
-  public long clears(String cache, Gap.Cause cause) {
+  long clears(String cache, Gap.Cause cause) {
     return clears.count(cache, cause);
   }
 
@@ -338,7 +338,7 @@ public final class CacheEvictions
    * Returns how often a clear of the whole cache replaced a key's eviction, because this instance
    * could not encode the key or apply a received eviction.
    */
-  public long keyClears(String cache) {
+  long keyClears(String cache) {
     return caches.keyClears(cache);
   }
 

@@ -24,7 +24,7 @@ import org.springframework.util.ReflectionUtils;
  * Parses and checks a configured list of cache names: {@code caches} or {@code exclude} of {@code
  * memberlist.cache-eviction}.
  */
-public final class CacheNames {
+final class CacheNames {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -91,7 +91,7 @@ public final class CacheNames {
    * cache. Excluded caches are often created later by code, so they cause a warning only if a known
    * name is similar.
    */
-  public static void check(SharedCaches caches, ConfigurableListableBeanFactory beans) {
+  static void check(SharedCaches caches, ConfigurableListableBeanFactory beans) {
     var known = new TreeSet<>(caches.existing());
     if (!known.containsAll(caches.listed().words) || !known.containsAll(caches.excluded().words)) {
       known.addAll(annotated(beans));

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * Records the cache clears caused by possibly missed evictions: counts and the latest few.
  * Thread-safe.
  */
-public final class ClearHistory {
+final class ClearHistory {
 
   private record Counted(String cache, Gap.Cause cause) {}
 
@@ -22,10 +22,10 @@ public final class ClearHistory {
   private final Map<Counted, Long> counts = new ConcurrentHashMap<>();
   private final Map<String, List<CacheStatus.Clear>> latest = new ConcurrentHashMap<>();
 
-  public ClearHistory() {}
+  ClearHistory() {}
 
   /** Records that a cache was cleared. */
-  public void add(String cache, Instant time, Gap.Cause cause, String reason) {
+  void add(String cache, Instant time, Gap.Cause cause, String reason) {
     var clear = new CacheStatus.Clear(time, cause.name().toLowerCase(Locale.ROOT), reason);
     latest.merge(
         cache,
@@ -35,18 +35,18 @@ public final class ClearHistory {
   }
 
   /** Forgets a cache that has been removed. */
-  public void forget(String cache) {
+  void forget(String cache) {
     latest.remove(cache);
     Stream.of(Gap.Cause.values()).forEach(cause -> counts.remove(new Counted(cache, cause)));
   }
 
   /** Returns how often a cache was cleared for a cause. */
-  public long count(String cache, Gap.Cause cause) {
+  long count(String cache, Gap.Cause cause) {
     return counts.getOrDefault(new Counted(cache, cause), 0L);
   }
 
   /** Returns a cache's status, with its latest clears. */
-  public CacheStatus statusOf(String cache) {
+  CacheStatus statusOf(String cache) {
     return new CacheStatus(cache, latest.getOrDefault(cache, List.of()));
   }
 }

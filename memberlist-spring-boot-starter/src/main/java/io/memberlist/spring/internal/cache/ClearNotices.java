@@ -17,7 +17,7 @@ import org.slf4j.event.Level;
 import org.springframework.context.ApplicationEventPublisher;
 
 /** Logs and publishes an event when caches are cleared because they may have missed evictions. */
-public final class ClearNotices implements AutoCloseable {
+final class ClearNotices implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -38,14 +38,14 @@ public final class ClearNotices implements AutoCloseable {
    */
   private final Set<Notice> waiting = new LinkedHashSet<>();
 
-  public ClearNotices(Memberlist node, Object source, ApplicationEventPublisher publisher) {
+  ClearNotices(Memberlist node, Object source, ApplicationEventPublisher publisher) {
     this.source = source;
     this.publisher = publisher;
     this.channel = node.channel("memberlist.caches.listeners", ChannelHandler.NONE);
   }
 
   /** Reports that the caches were cleared, without waiting for the listeners. */
-  public void cleared(List<String> caches, Gap.Cause cause, String reason, Level level) {
+  void cleared(List<String> caches, Gap.Cause cause, String reason, Level level) {
     log.atLevel(level)
         .log(
             "Cleared {} {}, which may have missed evictions: {}",

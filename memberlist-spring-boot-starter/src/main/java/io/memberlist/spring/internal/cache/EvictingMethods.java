@@ -20,7 +20,7 @@ import org.springframework.util.ClassUtils;
  * caching are advised.
  */
 @SuppressWarnings("serial") // Spring's advisors are Serializable, but this is never serialised.
-public final class EvictingMethods extends StaticMethodMatcherPointcutAdvisor {
+final class EvictingMethods extends StaticMethodMatcherPointcutAdvisor {
 
   private final @Nullable CacheOperationSource source;
 
@@ -28,7 +28,7 @@ public final class EvictingMethods extends StaticMethodMatcherPointcutAdvisor {
    * Creates the advisor from the operation source of {@code @EnableCaching}. If that is null, no
    * method is advised.
    */
-  public EvictingMethods(@Nullable CacheOperationSource source) {
+  EvictingMethods(@Nullable CacheOperationSource source) {
     super((MethodInterceptor) EvictingMethods::invoke);
     this.source = source;
     setClassFilter(type -> source != null && source.isCandidateClass(type));

@@ -30,7 +30,7 @@ import org.springframework.util.ClassUtils;
  * Lets a cache manager be injected by its class even if its proxy cannot extend that class. Such an
  * injection point gets the manager itself, and all others get the proxy.
  */
-public final class FinalManagers implements SmartInstantiationAwareBeanPostProcessor {
+final class FinalManagers implements SmartInstantiationAwareBeanPostProcessor {
 
   /**
    * Captures the current injection point, which Spring passes only to constructors and factory

@@ -9,16 +9,16 @@ import java.util.Set;
  * Ignores received evictions once Spring begins to destroy the caches. The node outlives the
  * caches, and calls to a closed cache may fail.
  */
-public final class LiveCaches implements LocalCaches {
+final class LiveCaches implements LocalCaches {
 
   private final LocalCaches caches;
   private volatile boolean ended;
 
-  public LiveCaches(LocalCaches caches) {
+  LiveCaches(LocalCaches caches) {
     this.caches = caches;
   }
 
-  public void end() {
+  void end() {
     ended = true;
   }
 
@@ -32,7 +32,7 @@ public final class LiveCaches implements LocalCaches {
     return !ended && caches.accepts(cache);
   }
 
-  public boolean hasEnded() {
+  boolean hasEnded() {
     return ended;
   }
 

@@ -17,7 +17,7 @@ import org.springframework.scheduling.support.ScheduledTaskObservationContext;
  * {@code @RunOnCoordinator} takes that back. Spring observes each run on its own thread, so this
  * needs no proxy. Spring Boot adds this bean to the application's registry, if there is one.
  */
-public final class ScheduledRuns
+final class ScheduledRuns
     implements ObservationHandler<ScheduledTaskObservationContext>, SchedulingConfigurer {
 
   private static final String SHEDLOCK = "net.javacrumbs.shedlock.spring.annotation.SchedulerLock";

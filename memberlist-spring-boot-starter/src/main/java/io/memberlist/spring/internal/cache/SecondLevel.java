@@ -24,7 +24,7 @@ import org.springframework.core.NativeDetector;
 import org.springframework.util.ClassUtils;
 
 /** Finds Hibernate's second-level caches, and shares the local ones. Works without Hibernate. */
-public final class SecondLevel {
+final class SecondLevel {
 
   /**
    * A persistence unit's second-level cache whose evictions are not sent to other members.
@@ -45,7 +45,7 @@ public final class SecondLevel {
    *
    * @param atOnce sends an eviction without waiting for a transaction
    */
-  public static void prepare(Object bean, SharedCaches caches, Consumer<Eviction> atOnce) {
+  static void prepare(Object bean, SharedCaches caches, Consumer<Eviction> atOnce) {
     if (PRESENT && bean instanceof FactoryBean<?> factory && !NativeDetector.inNativeImage()) {
       Hibernate.prepare(factory, caches, atOnce);
     }

@@ -28,7 +28,7 @@ import org.springframework.cache.interceptor.CacheResolver;
  * Detects changes to the shared caches of an application, through proxies of its caches and their
  * managers, and applies the evictions of other members. Thread-safe.
  */
-public final class SharedCaches implements LocalCaches {
+final class SharedCaches implements LocalCaches {
 
   /** The instance in which the caches live. */
   @FunctionalInterface
@@ -80,7 +80,7 @@ public final class SharedCaches implements LocalCaches {
   private volatile boolean left;
 
   /** Shares caches without excluding any. */
-  public SharedCaches(Set<String> names, Consumer<Eviction> others) {
+  SharedCaches(Set<String> names, Consumer<Eviction> others) {
     this(names, Set.of(), (eviction, deferred) -> others.accept(eviction));
   }
 
@@ -90,7 +90,7 @@ public final class SharedCaches implements LocalCaches {
    * @param names the caches to share; if empty, all local caches
    * @param exclude the caches never to share, even if they are in {@code names}
    */
-  public SharedCaches(Set<String> names, Set<String> exclude, Host host) {
+  SharedCaches(Set<String> names, Set<String> exclude, Host host) {
     this.listed = new CacheNames(names);
     this.excluded = new CacheNames(exclude);
     this.host = host;
@@ -143,7 +143,7 @@ public final class SharedCaches implements LocalCaches {
   }
 
   /** Reports the name of each current and future shared cache, and of each that is removed. */
-  public void watch(Consumer<String> shared, Consumer<String> removed) {
+  void watch(Consumer<String> shared, Consumer<String> removed) {
     synchronized (watchers) {
       watchers.add(new Watcher(shared, removed));
       known().forEach(shared);
@@ -164,7 +164,7 @@ public final class SharedCaches implements LocalCaches {
   }
 
   /** Drops the copies that were loaded before the node could receive evictions. */
-  public void dropEarlyEntries() {
+  void dropEarlyEntries() {
     var dropped = new ArrayList<String>();
     for (var cache : named(names())) {
       if (cache.dropCopies()) {
@@ -177,7 +177,7 @@ public final class SharedCaches implements LocalCaches {
   }
 
   /** Says whether the node has left the cluster. From then on, no copy is kept. */
-  public void setLeft(boolean hasLeft) {
+  void setLeft(boolean hasLeft) {
     synchronized (watchers) {
       if (left == hasLeft) {
         return;
@@ -191,12 +191,12 @@ public final class SharedCaches implements LocalCaches {
   }
 
   /** Returns whether no cache names are configured, so that local caches are shared by default. */
-  public boolean sharesAllLocal() {
+  boolean sharesAllLocal() {
     return listed.isEmpty();
   }
 
   /** Returns whether a local cache of that name is shared, or will be once it exists. */
-  public boolean selects(String name) {
+  boolean selects(String name) {
     if (excluded.contains(name)) {
       return false;
     }
@@ -222,7 +222,7 @@ public final class SharedCaches implements LocalCaches {
    * Returns the settings to compare across instances. An empty exclusion list is omitted, because
    * 3e6c22ad omits it, and its instances would appear to differ.
    */
-  public Map<String, String> settings() {
+  Map<String, String> settings() {
     var shared = listed.isEmpty() ? "all local caches" : listed.text();
     return excluded.isEmpty()
         ? Map.of(CacheNames.CACHES, shared)
@@ -288,7 +288,7 @@ public final class SharedCaches implements LocalCaches {
   /**
    * Returns whether {@link SharedRegionFactory} has registered a Hibernate region, shared or not.
    */
-  public boolean hasRegions() {
+  boolean hasRegions() {
     return !unsharedRegions.isEmpty()
         || caches.values().stream().anyMatch(cache -> !cache.regions().isEmpty());
   }
@@ -298,7 +298,7 @@ public final class SharedCaches implements LocalCaches {
   }
 
   /** Returns a proxy if the bean is a cache manager or a shared cache, and otherwise the bean. */
-  public Object intercept(Object bean, String beanName) {
+  Object intercept(Object bean, String beanName) {
     if (bean instanceof CacheManager manager && !(bean instanceof Intercepted)) {
       managers.add(manager, beanName);
       var own = proxies();
@@ -308,12 +308,12 @@ public final class SharedCaches implements LocalCaches {
   }
 
   /** Registers a manager, so that received evictions apply to its caches. */
-  public void add(CacheManager manager) {
+  void add(CacheManager manager) {
     managers.add(manager);
   }
 
   /** Marks a manager's caches as shared stores, to which received evictions do not apply. */
-  public void addSharedStore(CacheManager manager) {
+  void addSharedStore(CacheManager manager) {
     managers.addSharedStore(manager);
   }
 
@@ -396,19 +396,19 @@ public final class SharedCaches implements LocalCaches {
    * Returns how often a key could not be encoded or evicted here, so that the cache was cleared
    * instead.
    */
-  public long keyClears(String cache) {
+  long keyClears(String cache) {
     var shared = caches.get(cache);
     return shared == null ? 0 : shared.keyClears();
   }
 
   /** Returns how many recent misses of a cache were forgotten for lack of room. */
-  public long forgottenMisses(String cache) {
+  long forgottenMisses(String cache) {
     var shared = caches.get(cache);
     return shared == null ? 0 : shared.copies().misses().forgotten();
   }
 
   /** Returns the names that are shared so far, without asking a manager. */
-  public Set<String> known() {
+  Set<String> known() {
     return Collections.unmodifiableSet(new TreeSet<>(caches.keySet()));
   }
 

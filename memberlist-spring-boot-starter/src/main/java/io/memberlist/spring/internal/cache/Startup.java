@@ -13,7 +13,7 @@ import org.springframework.core.PriorityOrdered;
  * Follows the application's startup, which every instance goes through. Once the beans exist, other
  * threads may already serve requests and messages, so only the starting thread belongs to it.
  */
-public final class Startup implements ApplicationListener<ContextRefreshedEvent>, PriorityOrdered {
+final class Startup implements ApplicationListener<ContextRefreshedEvent>, PriorityOrdered {
 
   private final Runnable beforeRunners;
   private volatile @Nullable BeanFactory beans;
@@ -22,17 +22,17 @@ public final class Startup implements ApplicationListener<ContextRefreshedEvent>
   private volatile @Nullable Thread thread;
 
   /** {@code beforeRunners} runs before the listeners and runners that may warm a cache up. */
-  public Startup(Runnable beforeRunners) {
+  Startup(Runnable beforeRunners) {
     this.beforeRunners = beforeRunners;
   }
 
-  public void beansExist(BeanFactory beans) {
+  void beansExist(BeanFactory beans) {
     this.thread = Thread.currentThread();
     this.beans = beans;
   }
 
   /** Returns whether the caller is part of the startup. */
-  public boolean includesCaller() {
+  boolean includesCaller() {
     var all = beans;
     if (all != null && Thread.currentThread() == thread && isReady(all)) {
       thread = null;

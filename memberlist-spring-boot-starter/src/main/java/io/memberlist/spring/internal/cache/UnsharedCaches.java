@@ -67,7 +67,7 @@ public final class UnsharedCaches {
   }
 
   /** Logs each second-level cache that is not shared, or throws if the settings say it is. */
-  public static void logSecondLevel(SharedCaches caches, ConfigurableListableBeanFactory beans) {
+  static void logSecondLevel(SharedCaches caches, ConfigurableListableBeanFactory beans) {
     for (var unit : SecondLevel.unshared(beans, caches.excluded())) {
       if (unit.local()) {
         var text =
@@ -100,7 +100,7 @@ public final class UnsharedCaches {
    * Logs which caches are shared and, if no cache names are configured, which are left out. Throws
    * if one of those is certain to go stale.
    */
-  public static void logLeftOut(SharedCaches caches) {
+  static void logLeftOut(SharedCaches caches) {
     var managers = caches.managers();
     if (!caches.hasRegions()
         && !managers.all().isEmpty()

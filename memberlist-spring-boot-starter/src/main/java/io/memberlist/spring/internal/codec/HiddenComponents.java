@@ -21,13 +21,13 @@ import org.springframework.util.ReflectionUtils;
  * <p>The similar class {@code HiddenFields} is not reused: it needs Jackson on the class path, and
  * also counts annotations that may hide nothing.
  */
-public final class HiddenComponents {
+final class HiddenComponents {
 
   private static final String JACKSON = "com.fasterxml.jackson.annotation.";
 
   private HiddenComponents() {}
 
-  public static boolean isHidden(RecordComponent component) {
+  static boolean isHidden(RecordComponent component) {
     var access = onComponent(component, "JsonProperty").getValue("access");
     var owner = component.getDeclaringRecord();
     return isTrue(onComponent(component, "JsonIgnore"), "value")
@@ -38,14 +38,14 @@ public final class HiddenComponents {
   }
 
   /** Returns which {@linkplain #keyOf keys} the component hides in the records that it holds. */
-  public static Predicate<String> hiddenWithin(RecordComponent component) {
+  static Predicate<String> hiddenWithin(RecordComponent component) {
     return byName(
         onComponent(component, "JsonIgnoreProperties"),
         onComponent(component, "JsonIncludeProperties"));
   }
 
   /** Returns the component's name in JSON, in a form that no usual naming strategy changes. */
-  public static String keyOf(RecordComponent component) {
+  static String keyOf(RecordComponent component) {
     var renamed = onComponent(component, "JsonProperty").getValue("value", String.class);
     return keyOf(renamed.filter(each -> !each.isEmpty()).orElse(component.getName()));
   }

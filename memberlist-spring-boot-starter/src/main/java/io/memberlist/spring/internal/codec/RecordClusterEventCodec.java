@@ -101,7 +101,7 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
   }
 
   /** Writes a value of any supported field type, not only a record. */
-  public void write(Object value, OutputStream out) {
+  void write(Object value, OutputStream out) {
     try (var packer = PACKERS.newPacker(out)) {
       write(packer, value, key -> false);
     } catch (IOException e) {
@@ -173,7 +173,7 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
   }
 
   /** Reads a value of any supported field type, not only a record. */
-  public Object readValue(byte[] body, ResolvableType type) {
+  Object readValue(byte[] body, ResolvableType type) {
     try (var unpacker = MessagePack.newDefaultUnpacker(body)) {
       var event = read(unpacker, type, body.length);
       if (event == null) {

@@ -33,7 +33,7 @@ import java.util.function.Function;
  * for map keys, and for values such as dates that it does not write as a MessagePack number or
  * boolean.
  */
-public final class TextValues {
+final class TextValues {
 
   /** The most characters in a number, limited because parsing takes quadratic time. */
   private static final int LONGEST_NUMBER = 1000;
@@ -71,12 +71,12 @@ public final class TextValues {
 
   private TextValues() {}
 
-  public static boolean supports(Class<?> type) {
+  static boolean supports(Class<?> type) {
     return type.isEnum() || PARSERS.containsKey(type);
   }
 
   @SuppressWarnings("JavaUtilDate") // java.sql.Date has no toInstant
-  public static String write(Object value) {
+  static String write(Object value) {
     if (value instanceof Enum<?> constant) {
       return constant.name();
     }
@@ -89,7 +89,7 @@ public final class TextValues {
     return value instanceof Number ? number(value.toString()) : value.toString();
   }
 
-  public static Object read(String text, Class<?> type) {
+  static Object read(String text, Class<?> type) {
     var parser = PARSERS.get(type);
     if (parser == null) {
       return Arrays.stream(type.getEnumConstants())

@@ -21,7 +21,7 @@ public final class NodeNames {
     return defaultName(hostName(), bindPort);
   }
 
-  public static String defaultName(String host, int bindPort) {
+  static String defaultName(String host, int bindPort) {
     if (host.isEmpty()) {
       return "node-" + randomSuffix();
     }

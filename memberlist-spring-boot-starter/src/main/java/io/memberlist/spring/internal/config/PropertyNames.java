@@ -21,7 +21,7 @@ public final class PropertyNames {
   }
 
   /** Replaces the setting names in a violation with property names. */
-  public static Violation toPropertyViolation(Violation violation) {
+  static Violation toPropertyViolation(Violation violation) {
     var reason = SETTING.matcher(violation.reason()).replaceAll(name -> of(name.group()));
     if (violation.field().equals("advertiseAddr")) {
       reason +=

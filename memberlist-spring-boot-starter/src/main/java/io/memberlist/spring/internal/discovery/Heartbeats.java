@@ -32,7 +32,7 @@ import org.springframework.context.ApplicationListener;
  * It also passes suspicions and departures on to {@link Instances}, which would miss those that
  * happen between two lookups.
  */
-public final class Heartbeats
+final class Heartbeats
     implements ApplicationListener<MemberlistEvent>,
         OwnListener,
         AutoCloseable,
@@ -72,7 +72,7 @@ public final class Heartbeats
    * @param publisher publishes the heartbeat events
    * @param node name of the local node, for the name of the thread
    */
-  public Heartbeats(Instances instances, ApplicationEventPublisher publisher, String node) {
+  Heartbeats(Instances instances, ApplicationEventPublisher publisher, String node) {
     this.instances = instances;
     this.publisher = publisher;
     var threads = ApplicationThreads.of(publisher).numbered("memberlist-" + node + "-heartbeat-");

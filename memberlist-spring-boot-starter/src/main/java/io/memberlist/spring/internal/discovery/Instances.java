@@ -49,7 +49,7 @@ public final class Instances implements SmartInitializingSingleton {
    * @param memberlist the node
    * @param suspects when suspected members count as instances
    */
-  public Instances(Memberlist memberlist, Suspects suspects) {
+  Instances(Memberlist memberlist, Suspects suspects) {
     this(memberlist, suspects, false);
   }
 
@@ -57,7 +57,7 @@ public final class Instances implements SmartInitializingSingleton {
    * Creates a view of the node's members. With {@code listUnavailable}, the discovery clients also
    * list unavailable instances.
    */
-  public Instances(Memberlist memberlist, Suspects suspects, boolean listUnavailable) {
+  Instances(Memberlist memberlist, Suspects suspects, boolean listUnavailable) {
     this(memberlist, suspects, listUnavailable, System::nanoTime);
   }
 
@@ -74,7 +74,7 @@ public final class Instances implements SmartInitializingSingleton {
   }
 
   /** Returns the sorted names of the services that have instances. */
-  public List<String> services() {
+  List<String> services() {
     return names(index().byService);
   }
 
@@ -88,7 +88,7 @@ public final class Instances implements SmartInitializingSingleton {
   }
 
   /** Returns all instances, keyed by the service name in lower case. */
-  public Map<String, List<MemberlistServiceInstance>> all() {
+  Map<String, List<MemberlistServiceInstance>> all() {
     return new TreeMap<>(index().byService);
   }
 
@@ -239,7 +239,7 @@ public final class Instances implements SmartInitializingSingleton {
   }
 
   /** Returns whether the node has been started and has not stopped since. */
-  public boolean available() {
+  boolean available() {
     return memberlist.status() != Memberlist.Status.STOPPED;
   }
 

@@ -6,7 +6,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.cloud.client.ServiceInstance;
 
 /** Lists the {@link Instances} for Spring Cloud. */
-public final class InstancesDiscoveryClient extends MemberlistDiscoveryClient
+final class InstancesDiscoveryClient extends MemberlistDiscoveryClient
     implements AopInfrastructureBean {
 
   private final Instances instances;
@@ -18,7 +18,7 @@ public final class InstancesDiscoveryClient extends MemberlistDiscoveryClient
    * @param instances the service instances in the cluster
    * @param order the order of this client among discovery clients
    */
-  public InstancesDiscoveryClient(Instances instances, int order) {
+  InstancesDiscoveryClient(Instances instances, int order) {
     this.instances = instances;
     this.order = order;
   }

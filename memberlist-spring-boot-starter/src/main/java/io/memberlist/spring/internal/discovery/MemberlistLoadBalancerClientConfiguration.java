@@ -25,7 +25,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  * Configures the context that Spring Cloud creates for each service. It is not a
  * {@code @Configuration}, so that no component scan picks it up.
  */
-public class MemberlistLoadBalancerClientConfiguration {
+class MemberlistLoadBalancerClientConfiguration {
 
   private static final String CONFIGURATIONS = "configurations";
   private static final String ZONE = "zone-preference";

@@ -20,7 +20,7 @@ public final class MemberlistReactiveDiscoveryClient
    * @param instances the service instances in the cluster
    * @param order the order of this client among discovery clients
    */
-  public MemberlistReactiveDiscoveryClient(Instances instances, int order) {
+  MemberlistReactiveDiscoveryClient(Instances instances, int order) {
     this.instances = instances;
     this.order = order;
   }

@@ -24,7 +24,7 @@ public final class MemberlistRegistration implements Registration, AopInfrastruc
    * @param memberlist the node
    * @param tags the tags that the node announces
    */
-  public MemberlistRegistration(Memberlist memberlist, AnnouncedTags tags) {
+  MemberlistRegistration(Memberlist memberlist, AnnouncedTags tags) {
     this.memberlist = memberlist;
     this.tags = tags;
   }

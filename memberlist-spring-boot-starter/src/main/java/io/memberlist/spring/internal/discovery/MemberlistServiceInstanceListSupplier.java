@@ -15,7 +15,7 @@ import reactor.core.publisher.Flux;
  * knows that it has left. Among them it prefers those whose calls succeed, then the local zone,
  * then the nearest.
  */
-public final class MemberlistServiceInstanceListSupplier implements ServiceInstanceListSupplier {
+final class MemberlistServiceInstanceListSupplier implements ServiceInstanceListSupplier {
 
   private static final Duration RTT_TOLERANCE = Duration.ofMillis(1);
 
@@ -36,7 +36,7 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
    * @param local name of the local node, to prefer the nearest instances; null to prefer none
    * @param others the fallback if no member offers the service; may be null
    */
-  public MemberlistServiceInstanceListSupplier(
+  MemberlistServiceInstanceListSupplier(
       String serviceId,
       Instances instances,
       @Nullable String zone,
@@ -46,7 +46,7 @@ public final class MemberlistServiceInstanceListSupplier implements ServiceInsta
   }
 
   /** Creates a supplier that has no fallback and avoids members whose calls have just failed. */
-  public MemberlistServiceInstanceListSupplier(
+  MemberlistServiceInstanceListSupplier(
       String serviceId,
       Instances instances,
       RecentFailures failures,

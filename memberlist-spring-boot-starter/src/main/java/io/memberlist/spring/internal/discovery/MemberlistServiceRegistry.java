@@ -26,7 +26,7 @@ public final class MemberlistServiceRegistry
    * @param outOfService called with true to take the instance out of service, false to restore it
    * @param announced tells whether the instance is announced as accepting traffic
    */
-  public MemberlistServiceRegistry(Consumer<Boolean> outOfService, BooleanSupplier announced) {
+  MemberlistServiceRegistry(Consumer<Boolean> outOfService, BooleanSupplier announced) {
     this.outOfService = outOfService;
     this.announced = announced;
   }

@@ -15,7 +15,7 @@ import reactor.core.publisher.Mono;
  * result. Entries from other registries are filtered by what the cluster knows about their
  * addresses.
  */
-public final class OrderedRegistries implements ServiceInstanceListSupplier {
+final class OrderedRegistries implements ServiceInstanceListSupplier {
 
   /**
    * A service registry other than the cluster, such as Eureka.
@@ -32,7 +32,7 @@ public final class OrderedRegistries implements ServiceInstanceListSupplier {
   private final LastResort lastResort;
 
   /** Combines the members with other registries. The properties are read for each call. */
-  public OrderedRegistries(
+  OrderedRegistries(
       MemberlistServiceInstanceListSupplier members,
       Instances instances,
       MemberlistDiscoveryProperties properties,

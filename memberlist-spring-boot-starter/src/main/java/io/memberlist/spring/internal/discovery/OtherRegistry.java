@@ -18,8 +18,7 @@ import org.springframework.context.ApplicationListener;
  * Keeps this instance's out-of-service status the same in the cluster and in another registry, such
  * as Eureka, that the application also registers with.
  */
-public final class OtherRegistry
-    implements ApplicationListener<HeartbeatEvent>, AopInfrastructureBean {
+final class OtherRegistry implements ApplicationListener<HeartbeatEvent>, AopInfrastructureBean {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 
@@ -34,7 +33,7 @@ public final class OtherRegistry
    * Creates the listener, and has the node announce the address under which the other registry
    * lists this instance.
    */
-  public OtherRegistry(BeanFactory beans, ServiceAnnouncement announcement) {
+  OtherRegistry(BeanFactory beans, ServiceAnnouncement announcement) {
     this.beans = beans;
     this.announcement = announcement;
     announcement.alias(this::address);
@@ -62,7 +61,7 @@ public final class OtherRegistry
   }
 
   /** Sets the status in the other registry. */
-  public void setOutOfService(boolean out) {
+  void setOutOfService(boolean out) {
     var registry = registry();
     var registration = registration();
     if (registry != null && registration != null) {
@@ -71,7 +70,7 @@ public final class OtherRegistry
   }
 
   /** Announces a status that the application has set in the other registry. */
-  public synchronized void statusSet(String status) {
+  synchronized void statusSet(String status) {
     changes++;
     announcement.setOutOfService(OUT.contains(status.toUpperCase(Locale.ROOT)));
   }

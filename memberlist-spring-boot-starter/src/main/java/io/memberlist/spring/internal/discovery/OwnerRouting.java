@@ -21,7 +21,7 @@ import reactor.core.scheduler.Schedulers;
  * Routes a request to the instance that owns the key in a request header. If the owner cannot be
  * called, offers the instance that would take the key over.
  */
-public final class OwnerRouting extends DelegatingServiceInstanceListSupplier {
+final class OwnerRouting extends DelegatingServiceInstanceListSupplier {
 
   private static final Duration FIRST_ANSWERS = Duration.ofSeconds(1);
 
@@ -35,7 +35,7 @@ public final class OwnerRouting extends DelegatingServiceInstanceListSupplier {
    *
    * @param callable supplies the instances of the service in all zones
    */
-  public OwnerRouting(
+  OwnerRouting(
       ServiceInstanceListSupplier delegate,
       String header,
       Owners owners,

@@ -26,8 +26,7 @@ import org.springframework.web.servlet.function.ServerResponse;
  * Keeps calls away from the instances of one service whose calls have just failed. After a pause,
  * such an instance gets one trial call, and returns to normal use if that succeeds.
  */
-public final class RecentFailures
-    implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
+final class RecentFailures implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 
@@ -57,7 +56,7 @@ public final class RecentFailures
   private final Map<String, Pause> pauses = new ConcurrentHashMap<>();
 
   /** Creates a tracker that avoids a failed instance for the given time. Zero disables it. */
-  public RecentFailures(Duration pause) {
+  RecentFailures(Duration pause) {
     this(pause, System::nanoTime);
   }
 
@@ -119,7 +118,7 @@ public final class RecentFailures
   }
 
   /** Returns the instances to choose from: the same list if none or all of them have failed. */
-  public <T extends ServiceInstance> List<T> avoid(List<T> all) {
+  <T extends ServiceInstance> List<T> avoid(List<T> all) {
     if (pauses.isEmpty()) {
       return all;
     }

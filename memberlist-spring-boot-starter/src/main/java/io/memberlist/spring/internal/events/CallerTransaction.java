@@ -4,7 +4,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 
 /** Tells whether the calling thread is in a transaction. Works without spring-tx. */
-public final class CallerTransaction {
+final class CallerTransaction {
 
   static final boolean PRESENT =
       ClassUtils.isPresent(
@@ -13,7 +13,7 @@ public final class CallerTransaction {
 
   private CallerTransaction() {}
 
-  public static boolean isActive() {
+  static boolean isActive() {
     return PRESENT && TransactionSynchronizationManager.isActualTransactionActive();
   }
 }

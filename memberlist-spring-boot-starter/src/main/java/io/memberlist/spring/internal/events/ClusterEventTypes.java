@@ -50,7 +50,7 @@ public final class ClusterEventTypes {
    *
    * @throws IllegalArgumentException if one of them does not exist
    */
-  public static ClusterEventTypes named(@Nullable ClassLoader classLoader, String... classNames) {
+  static ClusterEventTypes named(@Nullable ClassLoader classLoader, String... classNames) {
     return new ClusterEventTypes(
         Arrays.stream(classNames)
             .<Class<?>>map(name -> ClassUtils.resolveClassName(name, classLoader))
@@ -58,8 +58,7 @@ public final class ClusterEventTypes {
   }
 
   /** Creates a registry of all types annotated with {@link ClusterEvent} in the given packages. */
-  public static ClusterEventTypes in(
-      Collection<String> packages, @Nullable ClassLoader classLoader) {
+  static ClusterEventTypes in(Collection<String> packages, @Nullable ClassLoader classLoader) {
     var scanner = new ClassPathScanningCandidateComponentProvider(false);
     scanner.setResourceLoader(new DefaultResourceLoader(classLoader));
     scanner.addIncludeFilter(new AnnotationTypeFilter(ClusterEvent.class, false));
@@ -81,7 +80,7 @@ public final class ClusterEventTypes {
    *     as {@code Object}
    * @param only whether to exclude types outside those packages
    */
-  public static ClusterEventTypes heardIn(
+  static ClusterEventTypes heardIn(
       BeanFactory beans, @Nullable ClassLoader classLoader, List<String> packages, boolean only) {
     return new ClusterEventTypes(
         List.of(), new Search(beans, classLoader, List.copyOf(packages), only));
@@ -110,14 +109,14 @@ public final class ClusterEventTypes {
    *
    * @throws IllegalStateException if another type has the same name
    */
-  public void published(Class<?> type) {
+  void published(Class<?> type) {
     if (search != null && search.allows(type)) {
       add(type);
     }
   }
 
   /** Returns the type with the given wire name, if there is one. */
-  public Optional<Class<?>> named(String name) {
+  Optional<Class<?>> named(String name) {
     if (!byName.containsKey(name)) {
       search(name);
     }
@@ -168,7 +167,7 @@ public final class ClusterEventTypes {
    *
    * @throws IllegalArgumentException if the type has no {@link ClusterEvent} with a name
    */
-  public static String nameOf(Class<?> type) {
+  static String nameOf(Class<?> type) {
     var annotation = type.getAnnotation(ClusterEvent.class);
     if (annotation == null || annotation.value().isBlank()) {
       throw new IllegalArgumentException(

@@ -159,7 +159,7 @@ public final class ClusterEvents
   }
 
   /** Returns the publisher for reactive code. It needs Reactor on the class path. */
-  public ReactiveClusterEventPublisher reactive() {
+  ReactiveClusterEventPublisher reactive() {
     managers.watchSavepoints();
     return new ReactiveEvents(this, EventMessage.ALL, null);
   }

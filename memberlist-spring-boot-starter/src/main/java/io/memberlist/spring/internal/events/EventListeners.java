@@ -24,7 +24,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.ResolvableTypeProvider;
 
 /** Hands cluster events to the application's listeners, on the calling thread. */
-public final class EventListeners {
+final class EventListeners {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -46,7 +46,7 @@ public final class EventListeners {
 
   private volatile boolean stopped;
 
-  public EventListeners(
+  EventListeners(
       Object source,
       ApplicationEventPublisher publisher,
       ClusterEventCounts counts,
@@ -61,11 +61,11 @@ public final class EventListeners {
    * Blocks deliveries on other threads until {@link #release}. A node that the application starts
    * itself may receive events before Spring has registered any {@code @EventListener}.
    */
-  public void hold() {
+  void hold() {
     starting = Thread.currentThread();
   }
 
-  public void release() {
+  void release() {
     starting = null;
   }
 

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Counts the cluster events reported as lost, and logs each kind of loss at most once a minute. */
-public final class EventLosses {
+final class EventLosses {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -26,12 +26,12 @@ public final class EventLosses {
   private final ClusterEventCounts counts;
   private final Map<Kind, Long> logged = new ConcurrentHashMap<>();
 
-  public EventLosses(ClusterEventCounts counts) {
+  EventLosses(ClusterEventCounts counts) {
     this.counts = counts;
   }
 
   /** Counts lost events and warns of them like {@link #warn}. */
-  public void lost(Outcome outcome, long count, String format, String subject, Object... details) {
+  void lost(Outcome outcome, long count, String format, String subject, Object... details) {
     counts.count(outcome, count);
     warn(format, subject, details);
   }
@@ -40,7 +40,7 @@ public final class EventLosses {
    * Logs a warning at most once a minute per format and subject. The subject fills the format's
    * first placeholder.
    */
-  public void warn(String format, String subject, Object... details) {
+  void warn(String format, String subject, Object... details) {
     if (isDue(new Kind(format, subject))) {
       var arguments = new Object[details.length + 1];
       Arrays.setAll(

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /** Serializes the events that this application publishes. */
-public final class EventWriter {
+final class EventWriter {
 
   private static final byte[] THE_SAME = {};
 
@@ -32,7 +32,7 @@ public final class EventWriter {
 
   private final AtomicLong written = new AtomicLong();
 
-  public EventWriter(
+  EventWriter(
       Supplier<ClusterEventTypes> types, Supplier<List<ClusterEventCodec>> codecs, int maxBytes) {
     this.types = types;
     this.codecs = codecs;
@@ -40,7 +40,7 @@ public final class EventWriter {
   }
 
   /** Writes an event, or throws if it is too large or would arrive changed. */
-  public EventMessage write(Object event, String target, int backlogBytes) {
+  EventMessage write(Object event, String target, int backlogBytes) {
     var type = typeOf(event.getClass());
     // Check the size now. In a transaction, the channel would check it only after the commit.
     int limit = limit(backlogBytes);
@@ -73,7 +73,7 @@ public final class EventWriter {
   }
 
   /** Encodes a message. If its header makes it too large, leaves out the trace, and then throws. */
-  public byte[] encode(EventMessage message, int backlogBytes) {
+  byte[] encode(EventMessage message, int backlogBytes) {
     int limit = limit(backlogBytes);
     var bytes = message.encode();
     if (bytes.length > limit) {

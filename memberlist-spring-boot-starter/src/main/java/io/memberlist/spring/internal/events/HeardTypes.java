@@ -72,7 +72,7 @@ public final class HeardTypes {
   /**
    * Returns whether a listener may also accept other types, as a listener for {@code Object} does.
    */
-  public boolean open() {
+  boolean open() {
     return open;
   }
 
@@ -85,7 +85,7 @@ public final class HeardTypes {
   }
 
   /** Returns whether the number of listeners has changed since this object was created. */
-  public boolean isOutdated() {
+  boolean isOutdated() {
     return listenerCounts.entrySet().stream()
         .anyMatch(each -> each.getKey().getApplicationListeners().size() != each.getValue());
   }

@@ -19,7 +19,7 @@ import org.springframework.transaction.event.TransactionalApplicationListener;
  * Finds transactional listeners for cluster events. Spring skips them, because those events arrive
  * outside a transaction.
  */
-public final class TransactionalListeners {
+final class TransactionalListeners {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -30,7 +30,7 @@ public final class TransactionalListeners {
    * publishes its event, so that it can never run. Inspects the beans only if the context has any
    * transactional listener.
    */
-  public static void check(AbstractApplicationContext context, Supplier<ClusterEventTypes> types) {
+  static void check(AbstractApplicationContext context, Supplier<ClusterEventTypes> types) {
     if (!CallerTransaction.PRESENT
         || context.getApplicationListeners().stream()
             .noneMatch(listener -> listener instanceof TransactionalApplicationListener)) {

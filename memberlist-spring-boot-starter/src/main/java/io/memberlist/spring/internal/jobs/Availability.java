@@ -8,14 +8,14 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationContext;
 
 /** Tells whether this instance accepts traffic and is in service. */
-public final class Availability {
+final class Availability {
 
   private final @Nullable ApplicationAvailability states;
   private final @Nullable ServiceAnnouncement announcement;
   private final ReadinessState initial;
 
   /** Looks up the beans of a context. If the context is null, the instance is always ready. */
-  public Availability(@Nullable ApplicationContext context) {
+  Availability(@Nullable ApplicationContext context) {
     // Only SpringApplication reports readiness, so any other context starts out as ready.
     boolean reported =
         context != null
@@ -32,7 +32,7 @@ public final class Availability {
   }
 
   /** Returns the readiness without blocking. */
-  public boolean isReady() {
+  boolean isReady() {
     return (states == null
             || states.getState(ReadinessState.class, initial) == ReadinessState.ACCEPTING_TRAFFIC)
         && (announcement == null || announcement.isUp());
@@ -41,7 +41,7 @@ public final class Availability {
   /**
    * Returns whether this instance, and so any configured like it, announces its readiness in a tag.
    */
-  public boolean isAnnounced() {
+  boolean isAnnounced() {
     return announcement != null;
   }
 }

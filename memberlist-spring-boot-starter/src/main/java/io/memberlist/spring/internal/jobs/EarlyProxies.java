@@ -12,7 +12,7 @@ import org.springframework.beans.factory.config.ConfigurableBeanFactory;
  * must see the proxy. So the proxy is passed through the processors, and this one, which runs last,
  * swaps the bean back.
  */
-public final class EarlyProxies implements BeanPostProcessor {
+final class EarlyProxies implements BeanPostProcessor {
 
   private record Swap(Object bean, Object proxy) {}
 
@@ -20,13 +20,13 @@ public final class EarlyProxies implements BeanPostProcessor {
   private final Map<String, Swap> swapped = new ConcurrentHashMap<>();
 
   /** Records a proxy that is about to be injected early. */
-  public void add(String name, Object proxy, ConfigurableBeanFactory beans) {
+  void add(String name, Object proxy, ConfigurableBeanFactory beans) {
     injected.put(name, proxy);
     beans.addBeanPostProcessor(this); // Adding it again moves it to the end.
   }
 
   /** Returns the proxy that was injected early for this bean, or null if there is none. */
-  public @Nullable Object swap(Object bean, String name) {
+  @Nullable Object swap(Object bean, String name) {
     var proxy = injected.remove(name);
     // A proxy left over from a failed attempt to create the bean has a different target.
     if (proxy == null || ScheduledJobs.targetOf(proxy) != ScheduledJobs.targetOf(bean)) {

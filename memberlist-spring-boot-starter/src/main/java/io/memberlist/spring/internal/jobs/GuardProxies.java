@@ -13,7 +13,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 
 /** Adds a {@link JobGuard} to a bean's proxy, creating the proxy if necessary. */
-public final class GuardProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor {
+final class GuardProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor {
 
   private static final long serialVersionUID = 1L;
   private static final Pointcut GUARDED =
@@ -31,8 +31,7 @@ public final class GuardProxies extends AbstractBeanFactoryAwareAdvisingPostProc
   }
 
   /** Returns the proxy class that a bean of the given class will get. */
-  public static Class<?> typeOf(
-      Class<?> type, String name, JobGuard guard, @Nullable BeanFactory beans) {
+  static Class<?> typeOf(Class<?> type, String name, JobGuard guard, @Nullable BeanFactory beans) {
     var advisor = new DefaultPointcutAdvisor(GUARDED, guard);
     boolean ofClass = new JobShapes(type).needsClassProxy();
     return new GuardProxies(advisor, beans, ofClass).determineBeanType(type, name);
@@ -43,7 +42,7 @@ public final class GuardProxies extends AbstractBeanFactoryAwareAdvisingPostProc
    *
    * @throws IllegalStateException if a proxy cannot intercept one of its methods
    */
-  public static Object of(
+  static Object of(
       Object bean, Class<?> type, String name, JobGuard guard, @Nullable BeanFactory beans) {
     var shapes = new JobShapes(type);
     shapes.checkClass(bean);

@@ -27,7 +27,7 @@ import org.springframework.core.KotlinDetector;
 import org.springframework.util.ReflectionUtils;
 
 /** Intercepts a bean's {@code @RunOnCoordinator} methods, and runs, defers or skips each call. */
-public final class JobGuard implements MethodInterceptor {
+final class JobGuard implements MethodInterceptor {
 
   static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.coordinator");
 
@@ -98,7 +98,7 @@ public final class JobGuard implements MethodInterceptor {
    *
    * @param schedulerBegun whether Spring has begun to schedule tasks
    */
-  public JobGuard(
+  JobGuard(
       String beanName,
       Class<?> type,
       Supplier<Optional<JobRunner>> runner,
@@ -165,7 +165,7 @@ public final class JobGuard implements MethodInterceptor {
    * Returns an advice that captures the caller's context before {@code @Async} moves the call to
    * another thread.
    */
-  public MethodInterceptor beforeAsync() {
+  MethodInterceptor beforeAsync() {
     return call -> {
       var invocation = (ProxyMethodInvocation) call;
       var caller = caller(invocation);

@@ -37,7 +37,7 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.ClassUtils;
 
 /** Asks the election for permission to run the application's jobs, and records their runs. */
-public final class JobRunner {
+final class JobRunner {
 
   /** The meter tag value shared by all {@code runOnce} jobs, whose names are chosen at run time. */
   static final String NAMED_IN_CODE = "other";
@@ -78,7 +78,7 @@ public final class JobRunner {
    *
    * @param alone whether jobs may run without asking the election
    */
-  public JobRunner(
+  JobRunner(
       Memberlist node,
       Coordinator coordinator,
       BooleanSupplier alone,
@@ -95,11 +95,11 @@ public final class JobRunner {
     manualRuns = new ManualRuns(node, this, ApplicationThreads.perJob(threads, "run-now-"));
   }
 
-  public Coordinator coordinator() {
+  Coordinator coordinator() {
     return coordinator;
   }
 
-  public ManualRuns manualRuns() {
+  ManualRuns manualRuns() {
     return manualRuns;
   }
 
@@ -120,7 +120,7 @@ public final class JobRunner {
   }
 
   /** Registers the meters. It looks up beans, so the caller must hold no lock. */
-  public void registerMeters() {
+  void registerMeters() {
     if (context != null
         && ClassUtils.isPresent(
             "io.micrometer.core.instrument.MeterRegistry", getClass().getClassLoader())) {
@@ -304,7 +304,7 @@ public final class JobRunner {
    * Runs the work on this thread if the election permits it now. If permitted later, the work runs
    * in the background, normally on the scheduler.
    */
-  public void runOnce(String job, Instant due, Runnable work) {
+  void runOnce(String job, Instant due, Runnable work) {
     Consumer<Turn> late =
         turn -> {
           try {
@@ -416,13 +416,13 @@ public final class JobRunner {
   /**
    * Leaves the election and stops handling requests for runs on demand. Runs in progress continue.
    */
-  public void leaveElection() {
+  void leaveElection() {
     election.close();
     manualRuns.close();
   }
 
   /** Leaves the election, and removes the meters. */
-  public void close() {
+  void close() {
     leaveElection();
     var present = meters;
     if (present != null) {

@@ -30,7 +30,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Checks that a proxy can intercept the guarded and the scheduled methods of a bean. */
-public final class JobShapes {
+final class JobShapes {
 
   private static final boolean REACTOR =
       ClassUtils.isPresent("reactor.core.publisher.Flux", JobShapes.class.getClassLoader());
@@ -41,7 +41,7 @@ public final class JobShapes {
   private final List<Method> methods;
 
   /** Collects the guarded and the scheduled methods of a bean class. */
-  public JobShapes(Class<?> type) {
+  JobShapes(Class<?> type) {
     this.type = type;
     this.methods =
         Arrays.stream(
@@ -91,7 +91,7 @@ public final class JobShapes {
   }
 
   /** Returns the listeners of a type of event that are declared to be called on every instance. */
-  public List<Method> guardedListeners(Predicate<Class<?>> event) {
+  List<Method> guardedListeners(Predicate<Class<?>> event) {
     return methods.stream()
         .filter(DirectCalls::isCalledOnEveryInstance)
         .filter(method -> eventTypes(method).stream().anyMatch(event))
@@ -102,7 +102,7 @@ public final class JobShapes {
    * Returns the guarded listeners of member failures, except scheduled ones, whose next run makes
    * up for a lost event.
    */
-  public List<Method> guardedDepartureListeners() {
+  List<Method> guardedDepartureListeners() {
     return guardedListeners(JobShapes::reportsDepartures).stream()
         .filter(method -> !isScheduled(method))
         .toList();
@@ -114,7 +114,7 @@ public final class JobShapes {
   }
 
   /** Returns the guarded methods that Spring calls when it creates or destroys the bean. */
-  public List<Method> guardedCallbacks(RootBeanDefinition bean) {
+  List<Method> guardedCallbacks(RootBeanDefinition bean) {
     var names = new HashSet<>(bean.getExternallyManagedInitMethods());
     names.addAll(bean.getExternallyManagedDestroyMethods());
     Stream.of(bean.getInitMethodNames(), bean.getDestroyMethodNames())
@@ -133,7 +133,7 @@ public final class JobShapes {
   }
 
   /** Returns the job names that contain a placeholder or an expression. */
-  public List<String> unresolvedNames() {
+  List<String> unresolvedNames() {
     return methods.stream()
         .map(method -> AnnotatedElementUtils.findMergedAnnotation(method, RunOnCoordinator.class))
         .filter(Objects::nonNull)
@@ -143,7 +143,7 @@ public final class JobShapes {
   }
 
   /** Returns the names of the guarded methods. */
-  public List<String> guardedNames() {
+  List<String> guardedNames() {
     return methods.stream().filter(JobShapes::isGuarded).map(Method::getName).toList();
   }
 
@@ -163,7 +163,7 @@ public final class JobShapes {
   }
 
   /** Returns whether a proxy of the bean's interfaces would lack a guarded or scheduled method. */
-  public boolean needsClassProxy() {
+  boolean needsClassProxy() {
     return methods.stream().anyMatch(method -> !isImplementation(method));
   }
 
@@ -177,7 +177,7 @@ public final class JobShapes {
    *
    * @throws IllegalStateException with the reason and the remedy
    */
-  public void checkClass(Object bean) {
+  void checkClass(Object bean) {
     if (!AopUtils.isAopProxy(bean) && Modifier.isFinal(type.getModifiers())) {
       methods.stream()
           .filter(method -> !isImplementation(method))
@@ -203,7 +203,7 @@ public final class JobShapes {
    *
    * @throws IllegalStateException with the reason and the remedy
    */
-  public void checkMethods(Object proxy) {
+  void checkMethods(Object proxy) {
     for (var method : methods) {
       var obstacle = obstacle(method, proxy);
       if (obstacle != null) {

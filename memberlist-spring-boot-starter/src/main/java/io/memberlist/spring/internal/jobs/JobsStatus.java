@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
 
 /** Reports the status of the jobs, once this instance has entered the election. */
-public final class JobsStatus implements FeatureStatus {
+final class JobsStatus implements FeatureStatus {
 
   private static final String BEAN_NAME = "memberlistJobsStatus";
 
@@ -32,7 +32,7 @@ public final class JobsStatus implements FeatureStatus {
    * Registers this status and the bean that makes shutdown wait for runs on demand, unless another
    * coordinator already has.
    */
-  public static void register(SingletonBeanRegistry beans, Memberlist node, JobRunner runner) {
+  static void register(SingletonBeanRegistry beans, Memberlist node, JobRunner runner) {
     if (!beans.containsSingleton(BEAN_NAME)) {
       beans.registerSingleton(BEAN_NAME, new JobsStatus(node, runner));
       beans.registerSingleton("memberlistManualRuns", runner.manualRuns());

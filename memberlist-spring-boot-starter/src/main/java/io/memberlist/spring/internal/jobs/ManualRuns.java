@@ -25,7 +25,7 @@ import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
  * Starts this instance's scheduled jobs on demand, and asks the other instances to start theirs.
  * Shutdown waits for these runs in the same phase as for Spring's scheduler.
  */
-public final class ManualRuns implements SmartLifecycle {
+final class ManualRuns implements SmartLifecycle {
 
   /** Starts a thread per run, so that a job can run even while another blocks the scheduler. */
   private final Executor newThread;
@@ -76,7 +76,7 @@ public final class ManualRuns implements SmartLifecycle {
    * Runs a job on the instance that is assigned it. The caller may attach blocking stages to the
    * future.
    */
-  public CompletableFuture<Job.Run> runNow(String job) {
+  CompletableFuture<Job.Run> runNow(String job) {
     var run = runner.isAlone() ? start(job, () -> {}) : requests.runNow(job);
     var result = new CompletableFuture<Job.Run>();
     var unused =
@@ -216,7 +216,7 @@ public final class ManualRuns implements SmartLifecycle {
    * Ends the pending {@code runNow} requests, because a node that fails does not notify its
    * channels.
    */
-  public void nodeFailed() {
+  void nodeFailed() {
     requests.stopping();
   }
 

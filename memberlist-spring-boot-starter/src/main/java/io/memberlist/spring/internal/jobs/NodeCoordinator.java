@@ -97,7 +97,7 @@ public final class NodeCoordinator extends MemberlistCoordinator
    *     behind; null if the node does not use them
    * @param publisher is notified when this instance gains or loses the coordinator role
    */
-  public NodeCoordinator(
+  NodeCoordinator(
       Supplier<Memberlist> memberlist,
       MemberlistCoordinatorProperties properties,
       @Nullable AnnouncedTags tags,

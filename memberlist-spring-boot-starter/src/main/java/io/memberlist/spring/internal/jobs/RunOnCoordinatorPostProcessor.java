@@ -46,7 +46,7 @@ import org.springframework.util.ClassUtils;
  * Proxies beans so that {@link RunOnCoordinator} methods run on only one instance. Because it sees
  * every bean at startup, it skips Spring's own classes and sets up proxying lazily.
  */
-public final class RunOnCoordinatorPostProcessor
+final class RunOnCoordinatorPostProcessor
     implements BeanPostProcessor,
         SmartInstantiationAwareBeanPostProcessor,
         DestructionAwareBeanPostProcessor,
@@ -81,7 +81,7 @@ public final class RunOnCoordinatorPostProcessor
   private volatile @Nullable ScheduledTaskRegistrar registrar;
 
   /** Creates a post-processor that looks up the coordinator only when it is needed. */
-  public RunOnCoordinatorPostProcessor(Supplier<MemberlistCoordinator> coordinator) {
+  RunOnCoordinatorPostProcessor(Supplier<MemberlistCoordinator> coordinator) {
     this.coordinator = coordinator;
   }
 
@@ -298,7 +298,7 @@ public final class RunOnCoordinatorPostProcessor
    * Wraps the scheduler, so that {@link RunOnCoordinator} methods can tell scheduled calls from
    * others. The scheduler stays unwrapped until a bean has such a method.
    */
-  public void configureTasks(ScheduledTaskRegistrar tasks) {
+  void configureTasks(ScheduledTaskRegistrar tasks) {
     synchronized (this) {
       registrar = tasks;
     }

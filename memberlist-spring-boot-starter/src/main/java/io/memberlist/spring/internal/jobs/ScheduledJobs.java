@@ -25,7 +25,7 @@ import org.springframework.util.ReflectionUtils;
 /**
  * This instance's jobs: the {@code @RunOnCoordinator} methods with an active {@code @Scheduled}.
  */
-public final class ScheduledJobs {
+final class ScheduledJobs {
 
   private record Job(
       String beanName, Object target, Object proxy, Method method, Schedule schedule) {}
@@ -69,8 +69,7 @@ public final class ScheduledJobs {
    *
    * @throws IllegalStateException if the calls of one of them could be lost
    */
-  public synchronized void addMethods(
-      String beanName, JobShapes shapes, UnaryOperator<String> resolver) {
+  synchronized void addMethods(String beanName, JobShapes shapes, UnaryOperator<String> resolver) {
     var added = new HashMap<String, Boolean>();
     for (var method : shapes.guardedMethods()) {
       DirectCalls.check(method, resolver);
@@ -89,7 +88,7 @@ public final class ScheduledJobs {
    * @param resolver replaces the placeholders in annotations
    * @throws IllegalStateException if another method has the same job name
    */
-  public synchronized void add(
+  synchronized void add(
       String beanName, Object proxy, JobShapes shapes, UnaryOperator<String> resolver) {
     if (shapes.hasScheduledMethod()) {
       proxies.put(targetOf(proxy), proxy);
@@ -132,12 +131,12 @@ public final class ScheduledJobs {
   }
 
   /** Returns the proxy whose methods Spring schedules for a guarded bean; null if there is none. */
-  public synchronized @Nullable Object proxyOf(Object bean) {
+  synchronized @Nullable Object proxyOf(Object bean) {
     return proxies.get(targetOf(bean));
   }
 
   /** Unregisters the jobs of a destroyed bean, so that other instances can take them over. */
-  public synchronized void remove(Object bean) {
+  synchronized void remove(Object bean) {
     var target = targetOf(bean);
     proxies.remove(target);
     unscheduled.removeIf(job -> job.target == target);
@@ -151,7 +150,7 @@ public final class ScheduledJobs {
   }
 
   /** Registers the current and future jobs with the runner's election. */
-  public synchronized void announceWith(JobRunner runner) {
+  synchronized void announceWith(JobRunner runner) {
     if (this.runner == null) {
       this.runner = runner;
       runner.manualRuns().switchedOff(switchedOff);
@@ -175,7 +174,7 @@ public final class ScheduledJobs {
    * Records that Spring is about to schedule the existing jobs. Other threads can call a job before
    * it is done, so this notes whose tasks will be recognised unless the scheduler is replaced.
    */
-  public synchronized void schedulerBegins(ScheduledTaskRegistrar tasks) {
+  synchronized void schedulerBegins(ScheduledTaskRegistrar tasks) {
     var wrapper = tasks.getScheduler();
     var waiting =
         Stream.of(
@@ -196,7 +195,7 @@ public final class ScheduledJobs {
   }
 
   /** Sets the registrar that supplies the observation registry for on-demand and catch-up runs. */
-  public void observeWith(ScheduledTaskRegistrar tasks) {
+  void observeWith(ScheduledTaskRegistrar tasks) {
     registrar = tasks;
   }
 
@@ -231,7 +230,7 @@ public final class ScheduledJobs {
   }
 
   /** Returns the bean and method that a task calls, or empty if the task belongs to no job. */
-  public Optional<ScheduledMethodRunnable> callOf(Runnable task) {
+  Optional<ScheduledMethodRunnable> callOf(Runnable task) {
     return jobs.values().stream()
         .filter(job -> isTaskOf(task, job.method, job.proxy))
         .findFirst()
@@ -259,7 +258,7 @@ public final class ScheduledJobs {
    * Offers to run a job for a past due time that the local scheduler never saw. Does nothing unless
    * that time matches the job's cron schedule on this instance.
    */
-  public void fire(String name, Instant instant, CronScheduler scheduler) {
+  void fire(String name, Instant instant, CronScheduler scheduler) {
     var job = jobs.get(name);
     var present = runner;
     if (job != null && present != null) {

@@ -186,7 +186,7 @@ public final class AnnouncedTags extends NodeTags {
    *
    * @throws NodeMetadataException if they do not
    */
-  public synchronized void requireRoom() {
+  synchronized void requireRoom() {
     var tags = new LinkedHashMap<>(starter);
     tags.putAll(application);
     tags.put(ServiceTags.UP, "0");
@@ -283,7 +283,7 @@ public final class AnnouncedTags extends NodeTags {
    *
    * @throws NodeMetadataException if they exceed {@code limit} bytes; it names the largest tags
    */
-  public byte[] encode(int limit) {
+  byte[] encode(int limit) {
     return encode(all(), limit);
   }
 

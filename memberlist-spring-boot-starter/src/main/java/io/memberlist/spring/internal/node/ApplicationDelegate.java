@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * or state exchange that called it. One from {@code notifyMsg} or {@code getBroadcasts} is only
  * logged.
  */
-public final class ApplicationDelegate implements Delegate {
+final class ApplicationDelegate implements Delegate {
 
   private final DelegateBean<Delegate> bean;
 
@@ -20,7 +20,7 @@ public final class ApplicationDelegate implements Delegate {
   }
 
   /** Returns the name of the bean. */
-  public String beanName() {
+  String beanName() {
     return bean.name();
   }
 

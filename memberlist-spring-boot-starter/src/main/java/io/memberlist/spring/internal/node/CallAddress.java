@@ -22,7 +22,7 @@ import org.springframework.util.StringUtils;
  * Works out the name and address by which others call this application. It logs each
  * misconfiguration that it finds once, with the property to change.
  */
-public final class CallAddress {
+final class CallAddress {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.discovery");
 
@@ -36,13 +36,13 @@ public final class CallAddress {
   private final Set<String> said = ConcurrentHashMap.newKeySet();
 
   /** Reads the environment of the given context. */
-  public CallAddress(ApplicationContext context) {
+  CallAddress(ApplicationContext context) {
     this.context = context;
     this.environment = context.getEnvironment();
   }
 
   /** Returns the name of the service. A blank property counts as unset. */
-  public String serviceId(MemberlistDiscoveryProperties properties) {
+  String serviceId(MemberlistDiscoveryProperties properties) {
     return ApplicationInstances.nameIn(environment, properties.getServiceId());
   }
 

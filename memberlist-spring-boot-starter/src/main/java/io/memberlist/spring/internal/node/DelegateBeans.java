@@ -26,7 +26,7 @@ import org.springframework.util.function.SingletonSupplier;
  * Combines the application's delegate beans into one delegate per type. The beans are not created
  * with the configuration but by {@link #resolve()}, so that they may depend on the node.
  */
-public final class DelegateBeans {
+final class DelegateBeans {
 
   private final ListableBeanFactory beanFactory;
   private final BooleanSupplier ended;
@@ -36,13 +36,13 @@ public final class DelegateBeans {
    * Creates an instance. Once {@code ended} returns true, the application is closing and gets no
    * more membership events, conflicts or messages.
    */
-  public DelegateBeans(ListableBeanFactory beanFactory, BooleanSupplier ended) {
+  DelegateBeans(ListableBeanFactory beanFactory, BooleanSupplier ended) {
     this.beanFactory = beanFactory;
     this.ended = ended;
   }
 
   /** Returns whether notifications to delegates have ended because the application is closing. */
-  public boolean haveEnded() {
+  boolean haveEnded() {
     return ended.getAsBoolean();
   }
 
@@ -51,7 +51,7 @@ public final class DelegateBeans {
    *
    * @param restartOnFailure called after all other event delegates, because it blocks
    */
-  public void applyTo(Config.Builder builder, EventDelegate restartOnFailure) {
+  void applyTo(Config.Builder builder, EventDelegate restartOnFailure) {
     var events = lazily(() -> eventDelegates(restartOnFailure));
     builder
         .events(new CompositeEventDelegate(until(ended, events)))
@@ -66,7 +66,7 @@ public final class DelegateBeans {
   }
 
   /** Creates the beans now, so that the node's own threads never wait for one to be created. */
-  public void resolve() {
+  void resolve() {
     lookups.forEach(SingletonSupplier::obtain);
   }
 
@@ -77,7 +77,7 @@ public final class DelegateBeans {
    *
    * @param fallback receives the messages if there is no such bean
    */
-  public Delegate messageDelegate(Consumer<byte[]> fallback) {
+  Delegate messageDelegate(Consumer<byte[]> fallback) {
     var target = beanFactory.getBeanProvider(Delegate.class).getIfAvailable();
     if (target == null) {
       return new ReceivingDelegate(fallback);
@@ -92,7 +92,7 @@ public final class DelegateBeans {
    * delegate, either because it is the application's own bean or because a customizer replaced that
    * delegate.
    */
-  public static Config withStarterDelegates(
+  static Config withStarterDelegates(
       Config config,
       @Nullable MemberlistEventPublisher publisher,
       EventDelegate restartOnFailure,

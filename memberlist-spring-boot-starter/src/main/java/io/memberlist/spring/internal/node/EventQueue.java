@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * that they need not depend on one another. A backlog is logged. When the queue is full, further
  * membership changes wait in the node, which coalesces those that cancel out.
  */
-public final class EventQueue {
+final class EventQueue {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.events");
   private static final int DEFAULT_CAPACITY = 8192;
@@ -62,7 +62,7 @@ public final class EventQueue {
    *
    * @param properties determine whether events are enabled and the backlog size to warn at
    */
-  public EventQueue(MemberlistProperties properties) {
+  EventQueue(MemberlistProperties properties) {
     this(properties.getEvents().isEnabled(), properties.getEvents().getWarnQueueSize());
   }
 
@@ -93,7 +93,7 @@ public final class EventQueue {
    * Adds an event even if the queue is full. Does nothing if events are disabled or after {@link
    * #addLast}.
    */
-  public synchronized void add(EventFactory event) {
+  synchronized void add(EventFactory event) {
     if (!enabled || ended) {
       return;
     }

@@ -42,7 +42,7 @@ import org.springframework.context.Lifecycle;
  * <p>No bean condition takes part, so the rules also hold for settings that an application gets
  * after AOT processing.
  */
-public final class Exposure
+final class Exposure
     implements SmartInitializingSingleton,
         FeatureStatus,
         Lifecycle,
@@ -62,15 +62,14 @@ public final class Exposure
   private final Seeds seeds;
   private volatile @Nullable Tripwire tripwire;
 
-  public Exposure(
-      ConfigurableApplicationContext context, MemberlistProperties properties, Seeds seeds) {
+  Exposure(ConfigurableApplicationContext context, MemberlistProperties properties, Seeds seeds) {
     this.context = context;
     this.properties = properties;
     this.seeds = seeds;
   }
 
   /** Returns the configuration, moved to loopback if it is unprotected and names no address. */
-  public Config confine(Config config) {
+  Config confine(Config config) {
     if (!isUnprotected(config)
         || !config.bindAddr().equals(ALL_ADDRESSES)
         || isBindAddrSet()

@@ -9,7 +9,7 @@ import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.util.ClassUtils;
 
 /** Asks the actuator for the status of a health group, on Spring Boot 3 or 4. */
-public final class HealthGroups {
+final class HealthGroups {
 
   private static final boolean BOOT_4 =
       isPresent("org.springframework.boot.health.actuate.endpoint.HealthEndpoint");
@@ -23,7 +23,7 @@ public final class HealthGroups {
    *
    * @return the status, or null if there is no such group or no health endpoint
    */
-  public static @Nullable GroupStatus status(BeanFactory beans, String group) {
+  static @Nullable GroupStatus status(BeanFactory beans, String group) {
     if (BOOT_4) {
       return Boot4.status(beans, group);
     }

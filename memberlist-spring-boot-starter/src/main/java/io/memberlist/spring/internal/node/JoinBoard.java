@@ -46,7 +46,7 @@ public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeS
   }
 
   /** Records that a join attempt has ended or been cancelled, or that none will be made. */
-  public void attemptEnded() {
+  void attemptEnded() {
     firstAttempt.complete(true);
     afterEachAttempt.run();
   }
@@ -67,7 +67,7 @@ public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeS
   }
 
   /** Applies a change to the status atomically. */
-  public synchronized void update(UnaryOperator<JoinStatus> change) {
+  synchronized void update(UnaryOperator<JoinStatus> change) {
     status = change.apply(status);
     alone = false;
   }
@@ -78,7 +78,7 @@ public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeS
   }
 
   /** Sets the source of {@link #problems} for the current join. */
-  public void reportFrom(Supplier<List<Problem>> join) {
+  void reportFrom(Supplier<List<Problem>> join) {
     problems = join;
   }
 
@@ -88,7 +88,7 @@ public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeS
   }
 
   /** Sets the source of {@link #isSearching} for the current join. */
-  public void searchingWhile(BooleanSupplier join) {
+  void searchingWhile(BooleanSupplier join) {
     searching = join;
   }
 
@@ -98,7 +98,7 @@ public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeS
   }
 
   /** Records that the latest join attempt found this node to be the cluster's first member. */
-  public void foundAlone() {
+  void foundAlone() {
     alone = true;
   }
 

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Describes a failed attempt to join in terms of the properties that can remedy it. */
-public record JoinProblem(JoinFailure failure, int minSeeds) {
+record JoinProblem(JoinFailure failure, int minSeeds) {
 
   /** The failure reason for a seed that answered, but whose members this node rejects. */
   public static final String REFUSED =

@@ -34,7 +34,7 @@ import org.springframework.boot.cloud.CloudPlatform;
  * Runs a {@link RetryingJoin} with the {@code memberlist.join} properties, and turns its progress
  * into application events, log lines and the join status.
  */
-public final class JoinTask implements JoinListener {
+final class JoinTask implements JoinListener {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.join");
 
@@ -72,7 +72,7 @@ public final class JoinTask implements JoinListener {
   private final Instant startedAt;
   private boolean warned;
 
-  public JoinTask(
+  JoinTask(
       Memberlist memberlist,
       Seeds seeds,
       MemberlistProperties.Join properties,
@@ -130,7 +130,7 @@ public final class JoinTask implements JoinListener {
         .execute(task::start);
   }
 
-  public synchronized void start() {
+  synchronized void start() {
     board.reportFrom(this::problems);
     board.searchingWhile(this::isSearching);
     join = builder.listener(this).start();
@@ -143,7 +143,7 @@ public final class JoinTask implements JoinListener {
    * Cancels the join and waits up to a second for a running attempt to end, so that normally no
    * join event follows.
    */
-  public synchronized void cancel() {
+  synchronized void cancel() {
     cancelled = true;
     attemptEnded();
     if (join != null) {
@@ -156,7 +156,7 @@ public final class JoinTask implements JoinListener {
    *
    * @throws MemberlistException the last failure, if the time-out or the retries have run out
    */
-  public void await() {
+  void await() {
     try {
       started().await();
     } catch (MemberlistException e) {
@@ -166,7 +166,7 @@ public final class JoinTask implements JoinListener {
   }
 
   /** Waits for the first join attempt at startup, and logs if no seed has answered in time. */
-  public void awaitFirstAttempt(Duration limit) {
+  void awaitFirstAttempt(Duration limit) {
     if (!attemptEndsWithin(limit)
         && limit.compareTo(Duration.ZERO) > 0
         && !Thread.currentThread().isInterrupted()

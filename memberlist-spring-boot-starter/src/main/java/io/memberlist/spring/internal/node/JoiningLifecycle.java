@@ -25,7 +25,7 @@ import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.env.Environment;
 
 /** Starts the node and its join, restarts it after a failure, and leaves the cluster. */
-public final class JoiningLifecycle extends MemberlistLifecycle implements BeanFactoryAware {
+final class JoiningLifecycle extends MemberlistLifecycle implements BeanFactoryAware {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 

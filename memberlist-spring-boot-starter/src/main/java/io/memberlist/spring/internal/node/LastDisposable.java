@@ -39,7 +39,7 @@ import org.springframework.core.PriorityOrdered;
  *       until the node has shut down.
  * </ol>
  */
-public final class LastDisposable
+final class LastDisposable
     implements BeanFactoryPostProcessor,
         InstantiationAwareBeanPostProcessor,
         PriorityOrdered,

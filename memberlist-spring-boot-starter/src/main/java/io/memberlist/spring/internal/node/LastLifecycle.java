@@ -21,10 +21,10 @@ import org.springframework.context.event.ContextClosedEvent;
  * connections still work. Background work may queue more, so the last lifecycle phase waits for the
  * handlers again, before Spring destroys their beans. The node shuts down after that.
  */
-public final class LastLifecycle
+final class LastLifecycle
     implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, AopInfrastructureBean {
 
-  public static final String BEAN_NAME = "memberlistLastLifecycle";
+  static final String BEAN_NAME = "memberlistLastLifecycle";
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.events");
 
@@ -51,7 +51,7 @@ public final class LastLifecycle
   private volatile boolean running;
 
   /** Creates the bean, which runs {@code starting} before other lifecycle beans start or resume. */
-  public LastLifecycle(
+  LastLifecycle(
       Memberlist node,
       ConfigurableApplicationContext context,
       LastDisposable last,
@@ -80,7 +80,7 @@ public final class LastLifecycle
   }
 
   /** Runs the shutdown steps that must not wait for the application's background work. */
-  public void afterWebServer() {
+  void afterWebServer() {
     users().forEach(NodeUser::afterWebServer);
     LateShutdown.awaitEventDelegate(node, DELEGATE_TIMEOUT);
     budget = LateShutdown.awaitHandlers(node, BUDGET.minus(FOR_LAST_PHASE)).plus(FOR_LAST_PHASE);

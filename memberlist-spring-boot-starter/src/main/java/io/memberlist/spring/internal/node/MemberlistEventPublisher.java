@@ -76,7 +76,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
    * @param publisher usually the application context
    * @param queue the events awaiting delivery
    */
-  public MemberlistEventPublisher(
+  MemberlistEventPublisher(
       ObjectProvider<Memberlist> memberlist,
       ApplicationEventPublisher publisher,
       EventQueue queue) {

@@ -36,7 +36,7 @@ public class MemberlistShutdownLifecycle implements SmartLifecycle, ApplicationC
    * @param memberlist the node
    * @param events receives the {@link MemberlistStoppedEvent}
    */
-  public MemberlistShutdownLifecycle(Memberlist memberlist, EventQueue events) {
+  MemberlistShutdownLifecycle(Memberlist memberlist, EventQueue events) {
     this.memberlist = memberlist;
     this.events = events;
   }

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * cannot start or soon fails again. Runs on the caller's thread, because there may not be enough
  * memory for a new one.
  */
-public final class NodeRestarter {
+final class NodeRestarter {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
   private static final long BACKOFF_RESET_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -30,13 +30,13 @@ public final class NodeRestarter {
   private CountDownLatch cancelled = new CountDownLatch(1);
 
   /** Creates a restarter. The {@code start} action must throw if the node cannot start yet. */
-  public NodeRestarter(Backoff retry, Runnable start) {
+  NodeRestarter(Backoff retry, Runnable start) {
     this.retry = retry;
     this.start = start;
   }
 
   /** Blocks until the node has started or the restart is cancelled. */
-  public void restart() {
+  void restart() {
     var cancellation = new CountDownLatch(1);
     synchronized (this) {
       restartingThread = Thread.currentThread();
@@ -72,7 +72,7 @@ public final class NodeRestarter {
   }
 
   /** Cancels a pending restart and waits a limited time for one in progress. */
-  public void cancel() {
+  void cancel() {
     Thread thread;
     synchronized (this) {
       cancelled.countDown();

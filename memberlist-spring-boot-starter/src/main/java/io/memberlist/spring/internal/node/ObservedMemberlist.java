@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A decorator that observes joins, leaves and reliable sends, and delegates everything else. */
-public final class ObservedMemberlist implements Memberlist {
+final class ObservedMemberlist implements Memberlist {
 
   /**
    * The conventions to use. Null selects the registry's global convention, or else the default.
@@ -57,7 +57,7 @@ public final class ObservedMemberlist implements Memberlist {
    * @param conventions names and key values; looked up when they are needed
    * @param attempts number of attempts to join since the node started
    */
-  public ObservedMemberlist(
+  ObservedMemberlist(
       Memberlist target,
       Supplier<ObservationRegistry> registry,
       Supplier<Conventions> conventions,

@@ -36,7 +36,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  * traffic. That is after the listeners of {@code ApplicationReadyEvent}, which may make the node
  * join.
  */
-public final class OwnWiringWarnings
+final class OwnWiringWarnings
     implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
@@ -47,7 +47,7 @@ public final class OwnWiringWarnings
 
   private final AtomicBoolean checked = new AtomicBoolean();
 
-  public OwnWiringWarnings(ConfigurableApplicationContext context) {
+  OwnWiringWarnings(ConfigurableApplicationContext context) {
     this.context = context;
     own = new ApplicationBeans(context.getBeanFactory());
   }

@@ -27,10 +27,10 @@ public final class Phases {
   public static final int SHUTDOWN = WEB_SERVER - 512;
 
   /** Event delivery starts before the node does, and stops after the {@link #SHUTDOWN} phase. */
-  public static final int EVENTS = WEB_SERVER - 1024;
+  static final int EVENTS = WEB_SERVER - 1024;
 
   /** The last phase to stop. A closing context then destroys its beans, and finally the node. */
-  public static final int LAST = Integer.MIN_VALUE;
+  static final int LAST = Integer.MIN_VALUE;
 
   private Phases() {}
 }

@@ -84,12 +84,12 @@ public final class Seeds {
   }
 
   /** Returns the seeds in the properties, or none if other connection details replace them. */
-  public List<String> inProperties() {
+  List<String> inProperties() {
     return details instanceof PropertiesMemberlistConnectionDetails ? configured() : List.of();
   }
 
   /** Returns why a seed may be on another machine, or nothing if none can. Asks no provider. */
-  public Optional<String> whyBeyondThisMachine() {
+  Optional<String> whyBeyondThisMachine() {
     if (!(details instanceof PropertiesMemberlistConnectionDetails)) {
       return Optional.of(
           "its seeds come from Docker Compose, Testcontainers or a MemberlistConnectionDetails bean");
@@ -116,7 +116,7 @@ public final class Seeds {
    * Records that the node listens on this loopback address only. Former members at the machine's
    * other addresses are then looked for there, because the same settings have confined them too.
    */
-  public void confineTo(String loopback) {
+  void confineTo(String loopback) {
     confinedTo = loopback;
   }
 
@@ -187,7 +187,7 @@ public final class Seeds {
    * Returns whether every provider gave seeds to the latest {@link #forJoin}. One that fails or
    * names nobody leaves it unknown whether there are other members.
    */
-  public boolean wereComplete() {
+  boolean wereComplete() {
     return complete;
   }
 

@@ -56,7 +56,7 @@ public final class ServiceAnnouncement
   private volatile boolean outOfService;
 
   /** Creates an announcement that publishes the given properties in the node's tags. */
-  public ServiceAnnouncement(
+  ServiceAnnouncement(
       MemberlistDiscoveryProperties properties,
       AnnouncedTags tags,
       ObjectProvider<Memberlist> memberlist,
@@ -167,7 +167,7 @@ public final class ServiceAnnouncement
    * Starts the timer that warns if an application with a service port never becomes ready, and
    * resumes the readiness checks.
    */
-  public void nodeStarted(Memberlist node) {
+  void nodeStarted(Memberlist node) {
     int port = Objects.requireNonNullElse(properties.getPort(), listeningPort("server"));
     if (properties.isFollowReadiness() && port > 0) {
       neverReady.watch(node);

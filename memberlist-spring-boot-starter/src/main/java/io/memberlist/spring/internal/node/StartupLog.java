@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs one line at startup with the node's name, address, seeds, label and encryption. */
-public final class StartupLog {
+final class StartupLog {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 
@@ -23,7 +23,7 @@ public final class StartupLog {
    * @param preset the preset in use, or null if the application configured the node itself
    * @param seeds the configured seeds
    */
-  public static void log(Memberlist memberlist, @Nullable Preset preset, List<String> seeds) {
+  static void log(Memberlist memberlist, @Nullable Preset preset, List<String> seeds) {
     var config = memberlist.config();
     var address = memberlist.localNode().addressText();
     int keys = memberlist.keyring().map(ring -> ring.size()).orElse(0);

@@ -13,12 +13,12 @@ import org.springframework.context.event.ContextPausedEvent;
  * normally misses nothing meanwhile, and the report would clear its caches in the middle of the
  * next test.
  */
-public final class TestPauseListener implements ApplicationListener<ContextPausedEvent> {
+final class TestPauseListener implements ApplicationListener<ContextPausedEvent> {
 
   private final Memberlist node;
   private final ApplicationContext context;
 
-  public TestPauseListener(Memberlist node, ApplicationContext context) {
+  TestPauseListener(Memberlist node, ApplicationContext context) {
     this.node = node;
     this.context = context;
   }

@@ -15,7 +15,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
  * may already have accepted the node, and would declare it failed unless it leaves. Also, published
  * events can be delivered only after the join.
  */
-public final class UnfinishedJoin {
+final class UnfinishedJoin {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -42,7 +42,7 @@ public final class UnfinishedJoin {
    * @param failFast whether startup has waited for the join already
    * @return the time that is left for leaving
    */
-  public static Duration await(
+  static Duration await(
       JoinTask join,
       JoinBoard board,
       Memberlist node,

@@ -13,7 +13,7 @@ public final class WorkerThreads {
   /**
    * Like {@link #of(CleanThreads, Environment, String, String)}, with the caller's class loader.
    */
-  public static ThreadFactory of(Environment environment, String node, String role) {
+  static ThreadFactory of(Environment environment, String node, String role) {
     return of(CleanThreads.withCurrentLoader(), environment, node, role);
   }
 
@@ -34,7 +34,7 @@ public final class WorkerThreads {
   }
 
   /** Returns whether the application has enabled virtual threads, and its Java has them. */
-  public static boolean areVirtual(Environment environment) {
+  static boolean areVirtual(Environment environment) {
     return environment.getProperty("spring.threads.virtual.enabled", boolean.class, false)
         && Runtime.version().feature() >= 21;
   }

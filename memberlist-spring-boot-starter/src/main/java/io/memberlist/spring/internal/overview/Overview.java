@@ -192,7 +192,7 @@ public final class Overview
   }
 
   /** Records, for the advice, that the servlet container has created an HTTP session. */
-  public void servletSessionCreated() {
+  void servletSessionCreated() {
     advice.servletSessionCreated();
   }
 

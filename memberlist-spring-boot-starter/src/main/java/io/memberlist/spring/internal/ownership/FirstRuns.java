@@ -22,7 +22,7 @@ import org.springframework.scheduling.support.PeriodicTrigger;
  * the keys were first divided. It was told that the instance owns nothing, and its next run may be
  * a day away.
  */
-public final class FirstRuns implements TaskScheduler {
+final class FirstRuns implements TaskScheduler {
 
   private final TaskScheduler scheduler;
   private final CompletionStage<Void> divided;
@@ -36,7 +36,7 @@ public final class FirstRuns implements TaskScheduler {
    * @param onEarlyCall registers what runs on a thread that asks too early, and returns the stage
    *     of the first division
    */
-  public FirstRuns(TaskScheduler scheduler, Function<Runnable, CompletionStage<Void>> onEarlyCall) {
+  FirstRuns(TaskScheduler scheduler, Function<Runnable, CompletionStage<Void>> onEarlyCall) {
     this.scheduler = scheduler;
     divided = onEarlyCall.apply(this::askedEarly);
   }

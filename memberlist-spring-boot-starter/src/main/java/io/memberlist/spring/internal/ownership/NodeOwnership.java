@@ -29,7 +29,7 @@ import org.springframework.util.ClassUtils;
  */
 public final class NodeOwnership implements NodeUser, AutoCloseable {
 
-  public static final String BEAN_NAME = "memberlistNodeOwnership";
+  static final String BEAN_NAME = "memberlistNodeOwnership";
 
   private final Memberlist node;
   private final ConfigurableApplicationContext context;
@@ -41,7 +41,7 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
   private volatile boolean listening = true;
   private @Nullable FeatureMeters meters;
 
-  public NodeOwnership(
+  NodeOwnership(
       Memberlist memberlist,
       Duration takeoverDelay,
       int minMembers,
@@ -95,7 +95,7 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
   }
 
   /** Makes this instance take a share of the keys whenever it is ready. */
-  public synchronized Ownership takePart() {
+  synchronized Ownership takePart() {
     var following = readiness;
     if (following == null) {
       following = Readiness.follow(node, ownership, context, sole != null);
@@ -114,7 +114,7 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
   }
 
   /** See {@link DefaultOwnership#onEarlyCall}. */
-  public CompletionStage<Void> onEarlyCall(Runnable action) {
+  CompletionStage<Void> onEarlyCall(Runnable action) {
     return ((DefaultOwnership) ownership).onEarlyCall(action);
   }
 

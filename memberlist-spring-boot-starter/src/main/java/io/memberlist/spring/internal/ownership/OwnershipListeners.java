@@ -14,12 +14,12 @@ import org.springframework.context.support.AbstractApplicationContext;
  * Enables ownership if the application listens for {@link OwnershipChangedEvent}. Listeners for all
  * events do not count, because many libraries have one.
  */
-public final class OwnershipListeners {
+final class OwnershipListeners {
 
   private OwnershipListeners() {}
 
   /** Creates the lazy {@link Ownership} bean if any listener awaits its events. */
-  public static void createOwnershipIfAny(ApplicationContext context) {
+  static void createOwnershipIfAny(ApplicationContext context) {
     for (var each = context; each != null; each = each.getParent()) {
       if (each instanceof AbstractApplicationContext known
           && (isRegistered(known) || isDeclared(known.getBeanFactory()))) {

@@ -17,12 +17,12 @@ import org.springframework.util.ReflectionUtils.MethodFilter;
  * Finds the methods that answer requests. Every application runs this, so it skips Spring's
  * classes, and inspects the types of beans rather than their instances.
  */
-public final class HandlerSearch {
+final class HandlerSearch {
 
   private HandlerSearch() {}
 
   /** Registers all handler methods, even those of lazy beans, with {@link NodeRequests}. */
-  public static void registerHandlersIfAny(ApplicationContext context) {
+  static void registerHandlersIfAny(ApplicationContext context) {
     if (!(context.getAutowireCapableBeanFactory()
         instanceof ConfigurableListableBeanFactory beans)) {
       return;

@@ -27,7 +27,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /** Holds the node's {@link Requests} service, with the request types and handler methods. */
-public final class NodeRequests implements NodeUser, AutoCloseable {
+final class NodeRequests implements NodeUser, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.requests");
 
@@ -43,7 +43,7 @@ public final class NodeRequests implements NodeUser, AutoCloseable {
   private volatile String lastUnknown = "";
   private volatile boolean answering = true;
 
-  public NodeRequests(
+  NodeRequests(
       Memberlist memberlist,
       RequestLimits limits,
       Map<String, String> settings,
@@ -67,22 +67,22 @@ public final class NodeRequests implements NodeUser, AutoCloseable {
             : () -> {};
   }
 
-  public Requests requests() {
+  Requests requests() {
     return requests;
   }
 
-  public RequestLimits limits() {
+  RequestLimits limits() {
     return limits;
   }
 
   /** Returns the application name that this instance announces, or else the configured one. */
-  public String application() {
+  String application() {
     return node.node(node.config().name())
         .map(self -> self.tags().get(ServiceTags.APP))
         .orElse(configuredName);
   }
 
-  public List<String> instancesOf(String application) {
+  List<String> instancesOf(String application) {
     if (node.status() == Memberlist.Status.STOPPED) {
       throw new IllegalStateException("the node is not running, so it cannot ask");
     }
@@ -116,12 +116,12 @@ public final class NodeRequests implements NodeUser, AutoCloseable {
     };
   }
 
-  public Owners ownersOf(String application) {
+  Owners ownersOf(String application) {
     return owners.apply(application);
   }
 
   @SuppressWarnings("unchecked") // the codec of the answer is made from the request's declaration
-  public <A> RequestType<Object, A> typeOf(Question<A> request) {
+  <A> RequestType<Object, A> typeOf(Question<A> request) {
     return (RequestType<Object, A>) type(request.getClass());
   }
 
@@ -130,7 +130,7 @@ public final class NodeRequests implements NodeUser, AutoCloseable {
   }
 
   /** Registers a handler method, or fails startup with the reason why it is invalid. */
-  public void register(String beanName, Object bean, Method method) {
+  void register(String beanName, Object bean, Method method) {
     var name =
         "%s.%s of bean '%s'"
             .formatted(method.getDeclaringClass().getSimpleName(), method.getName(), beanName);

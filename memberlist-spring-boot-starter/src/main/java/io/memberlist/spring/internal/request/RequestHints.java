@@ -16,7 +16,7 @@ import org.springframework.util.ClassUtils;
  * Scans the application's packages for requests, so that a native image also has hints for those
  * that are only sent, and appear in no handler.
  */
-public final class RequestHints implements BeanFactoryInitializationAotProcessor {
+final class RequestHints implements BeanFactoryInitializationAotProcessor {
 
   @Override
   public @Nullable BeanFactoryInitializationAotContribution processAheadOfTime(

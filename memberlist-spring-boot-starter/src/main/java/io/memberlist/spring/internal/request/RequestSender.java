@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends the application's requests with one timeout. */
-public final class RequestSender extends ClusterRequests {
+final class RequestSender extends ClusterRequests {
 
   private final NodeRequests node;
   private final Duration timeout;

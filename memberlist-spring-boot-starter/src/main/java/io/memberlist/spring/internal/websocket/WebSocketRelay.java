@@ -52,7 +52,7 @@ public final class WebSocketRelay
     this.application = application;
   }
 
-  public Losses losses() {
+  Losses losses() {
     return losses;
   }
 

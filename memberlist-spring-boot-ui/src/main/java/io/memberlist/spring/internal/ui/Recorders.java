@@ -29,7 +29,7 @@ public final class Recorders {
   }
 
   /** Returns the recorder of the local view, which keeps it if its node is renamed at the join. */
-  public ViewRecorder ofLocal(String name, Supplier<String> currentName) {
+  ViewRecorder ofLocal(String name, Supplier<String> currentName) {
     var recorder = of(name);
     firstName = view -> view.equals(currentName.get()) ? name : view;
     return recorder;

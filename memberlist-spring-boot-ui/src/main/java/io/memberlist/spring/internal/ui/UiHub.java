@@ -89,12 +89,12 @@ public final class UiHub {
   }
 
   /** Adds the view of all instances to the pages. They are asked only while a page is open. */
-  public void show(OverviewSource source) {
+  void show(OverviewSource source) {
     overview = new OverviewFeed(source, clock);
   }
 
   /** Returns the owner of a key as one JSON object, for {@code GET owner}. */
-  public CompletableFuture<String> ownerJson(String key) {
+  CompletableFuture<String> ownerJson(String key) {
     var feed = overview;
     return feed == null
         ? CompletableFuture.completedFuture(
@@ -409,7 +409,7 @@ public final class UiHub {
   }
 
   /** Sets whether new pages are accepted, which {@link #stop()} turns off. */
-  public void accept(boolean accept) {
+  void accept(boolean accept) {
     synchronized (lock) {
       stopped = !accept;
     }
