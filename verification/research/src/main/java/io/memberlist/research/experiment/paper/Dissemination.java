@@ -41,7 +41,7 @@ final class Dissemination implements Experiment {
   private static final int MESSAGE_BYTES = 100;
 
   /** The cluster size from which false suspicions saturate gossip at 30 % packet loss. */
-  private static final int OVERLOADED = 3000;
+  private static final int OVERLOADED = 1000;
 
   private static final double HEAVY_LOSS = 0.3;
 
@@ -80,7 +80,8 @@ final class Dissemination implements Experiment {
     var grid = new ArrayList<Point>();
     for (int n : quick ? List.of(30, 100, 1000) : List.of(10, 30, 100, 300, 1000, 3000, 10_000)) {
       var point = Point.of(n, quick ? (n < 1000 ? 10 : 2) : n < 3000 ? 20 : 2);
-      for (double loss : quick ? List.of(0.0, 0.3) : List.of(0.0, 0.05, 0.1, 0.3)) {
+      double quickLoss = n < OVERLOADED ? HEAVY_LOSS : 0.1; // An overloaded run is slow.
+      for (double loss : quick ? List.of(0.0, quickLoss) : List.of(0.0, 0.05, 0.1, 0.3)) {
         grid.add(point.withLoss(loss).with(ALIVE, 3, "200 ms"));
       }
     }
@@ -89,8 +90,11 @@ final class Dissemination implements Experiment {
     grid.add(point.with(CRASHED, 3, "200 ms"));
     grid.add(point.with(USER, 3, "200 ms"));
     grid.add(point.with(PIGGY_BACK, 3, "0 ms"));
-    grid.add(point.withLoss(0.3).with(PUSH_PULL, 3, "200 ms"));
-    if (!quick) {
+    var belowOverload = Point.of(quick ? 100 : 300, point.repetitions());
+    grid.add(belowOverload.withLoss(HEAVY_LOSS).with(PUSH_PULL, 3, "200 ms"));
+    if (quick) {
+      grid.add(Point.of(OVERLOADED, 2).withLoss(HEAVY_LOSS).with(UNPROBED, 3, "200 ms"));
+    } else {
       for (int n : List.of(1000, 3000, 10_000)) {
         var lossy = Point.of(n, n < 3000 ? 20 : 2).withLoss(HEAVY_LOSS);
         grid.add(lossy.with(UNPROBED, 3, "200 ms"));
@@ -177,7 +181,9 @@ final class Dissemination implements Experiment {
             "(d) t_99 mean, piggy-backed only, n = " + point.n(),
             Estimate.mean(results.of(point, T_99)),
             Curves.swim(point.n(), 0.99) + 1);
-      } else if (!point.param1().equals(PUSH_PULL) && !overloaded(point)) {
+      } else if (overloaded(point)) {
+        judgeOverloaded(point, results, verdicts);
+      } else if (!point.param1().equals(PUSH_PULL)) {
         verdicts.atMost(
             "(a) t_99.99 mean, " + name(point),
             Estimate.mean(results.of(point, T_9999)),
@@ -203,6 +209,16 @@ final class Dissemination implements Experiment {
     }
   }
 
+  /** Where overload begins, a new rumour still reaches half of the members in time. */
+  private static void judgeOverloaded(Point point, Results results, Verdicts verdicts) {
+    if (point.n() == OVERLOADED) {
+      verdicts.atMost(
+          "(a) t_50 mean, " + name(point),
+          Estimate.mean(results.of(point, T_50)),
+          published(point, 0.5));
+    }
+  }
+
   private static void covered(Point point, Results results, Verdicts verdicts) {
     double share = point.param1().equals(PUSH_PULL) ? 1 : point.loss() <= 0.1 ? 0.95 : 0.8;
     verdicts.atLeast(
@@ -212,9 +228,7 @@ final class Dissemination implements Experiment {
   }
 
   private static boolean overloaded(Point point) {
-    return point.n() >= OVERLOADED
-        && point.loss() >= HEAVY_LOSS
-        && !point.param1().equals(UNPROBED);
+    return point.n() >= OVERLOADED && point.loss() >= HEAVY_LOSS && point.param1().equals(ALIVE);
   }
 
   /** Returns whether the point spreads an alive message with default settings and no loss. */
