@@ -131,13 +131,14 @@ class CopiesTest {
   private void assertOverlappingLoadIsDiscarded(
       String cache, BiFunction<String, Supplier<String>, String> read) {
     for (var key : List.of("rum", "tea")) {
-      read.apply(
-          key,
-          () -> {
-            a.cache(cache).evict("tea");
-            shop.settle();
-            return "old";
-          });
+      var unused =
+          read.apply(
+              key,
+              () -> {
+                a.cache(cache).evict("tea");
+                shop.settle();
+                return "old";
+              });
     }
 
     assertThat(read.apply("tea", () -> "new")).isEqualTo("new");
