@@ -1,4 +1,4 @@
-package io.memberlist.manual;
+package io.memberlist.libraries;
 
 import io.memberlist.Config;
 import io.memberlist.Memberlist;

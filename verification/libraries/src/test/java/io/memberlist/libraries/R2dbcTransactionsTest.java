@@ -1,4 +1,4 @@
-package io.memberlist.manual;
+package io.memberlist.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,11 +1,11 @@
-package io.memberlist.manual;
+package io.memberlist.libraries;
 
-import static io.memberlist.manual.CachingShop.onAnotherThread;
+import static io.memberlist.libraries.CachingShop.onAnotherThread;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.memberlist.manual.CachingShop.Instance;
-import io.memberlist.manual.CachingShop.Kind;
+import io.memberlist.libraries.CachingShop.Instance;
+import io.memberlist.libraries.CachingShop.Kind;
 import io.memberlist.spring.internal.cache.CacheEvictions;
 import java.io.Serializable;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.transaction.TransactionDefinition;
 
 /** In virtual time: a cache that reloads keeps no stale copy, and loses no fresh one. */
-@Tag("long")
+@Tag("boot")
 class CopiesTest {
 
   private CachingShop shop;

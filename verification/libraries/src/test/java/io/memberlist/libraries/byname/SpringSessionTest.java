@@ -1,6 +1,6 @@
-package io.memberlist.libraries;
+package io.memberlist.libraries.byname;
 
-import static io.memberlist.libraries.Instances.await;
+import static io.memberlist.libraries.byname.Instances.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Memberlist;

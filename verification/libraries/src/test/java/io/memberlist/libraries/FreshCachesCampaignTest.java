@@ -1,10 +1,10 @@
-package io.memberlist.manual;
+package io.memberlist.libraries;
 
-import static io.memberlist.manual.CachingShop.onAnotherThread;
+import static io.memberlist.libraries.CachingShop.onAnotherThread;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.memberlist.manual.CachingShop.Instance;
-import io.memberlist.manual.CachingShop.Kind;
+import io.memberlist.libraries.CachingShop.Instance;
+import io.memberlist.libraries.CachingShop.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package io.memberlist.libraries;
+package io.memberlist.libraries.byname;
 
 import io.memberlist.Memberlist;
 import java.time.Duration;
@@ -22,6 +22,7 @@ final class Instances {
   static SpringApplicationBuilder named(String name) {
     return new SpringApplicationBuilder(Shop.class)
         .properties(
+            "memberlist.test.enabled=false", // as in production, although the test starter is here
             "memberlist.name=" + name,
             "memberlist.bind-addr=127.0.0.1",
             "memberlist.bind-port=0",

@@ -1,4 +1,4 @@
-package io.memberlist.manual;
+package io.memberlist.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -35,7 +35,7 @@ import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 /**
  * Two instances whose Hibernate has tenants, starts in the background, and has their only cache.
  */
-@Tag("long")
+@Tag("boot")
 class HibernateSetupsTest {
 
   @Entity(name = "Article")

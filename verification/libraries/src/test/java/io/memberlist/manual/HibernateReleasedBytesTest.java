@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.channel.Channel;
+import io.memberlist.libraries.Application;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
@@ -32,7 +33,8 @@ import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
  * The evictions of Hibernate's cache as 3e6c22ad writes them. Members exchange them during an
  * upgrade, so a new format adds a sample and changes none.
  */
-@Tag("long")
+// The samples contain the names of the entities, so this class must keep its name and package.
+@Tag("boot")
 class HibernateReleasedBytesTest {
 
   private static final HexFormat HEX = HexFormat.of();

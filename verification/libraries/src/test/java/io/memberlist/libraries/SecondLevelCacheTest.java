@@ -1,4 +1,4 @@
-package io.memberlist.manual;
+package io.memberlist.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -54,7 +54,7 @@ import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Two instances with one database, each with a second-level cache of its own. */
-@Tag("long")
+@Tag("boot")
 class SecondLevelCacheTest {
 
   private static final String CAFFEINE =

@@ -1,4 +1,4 @@
-package io.memberlist.manual;
+package io.memberlist.libraries;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.spring.cluster.LocalClients;
+import java.io.IOException;
 import java.lang.reflect.Type;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +23,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -43,7 +47,7 @@ import org.springframework.web.socket.messaging.WebSocketStompClient;
  * A client gets what it would get with one instance and no relay. Each case runs with the relay
  * off, on the sender's instance and on another one.
  */
-@Tag("long")
+@Tag("boot")
 class WebSocketGuardsTest {
 
   private static final List<Application> applications = new ArrayList<>();
@@ -99,13 +103,7 @@ class WebSocketGuardsTest {
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
-    var recipe =
-        Pages.blocks("java").stream()
-            .filter(block -> block.text().contains("class Presence"))
-            .map(block -> block.text().replace("\nclass ", "\nstatic class "))
-            .findFirst()
-            .orElseThrow();
-    assertThat(Javac.errors(List.of(SnippetsTest.source("Page", recipe)), folder)).isEmpty();
+    compilePresence(folder);
     page = new URLClassLoader(new URL[] {folder.toUri().toURL()});
 
     var off = start("memberlist.websocket.enabled=false", "chat.threads=1");
@@ -119,12 +117,29 @@ class WebSocketGuardsTest {
     ways.add(Way.of("other instance", first, second));
   }
 
+  /** Compiles the class {@code Presence} as the manual prints it. */
+  private static void compilePresence(Path folder) throws IOException {
+    var recipe =
+        Stream.of(Files.readString(Path.of("../../docs/websocket.md")).split("```(java)?"))
+            .filter(block -> block.contains("class Presence"))
+            .findFirst()
+            .orElseThrow();
+    var imports =
+        """
+        import org.springframework.beans.factory.annotation.*;
+        import org.springframework.stereotype.*;
+        """;
+    var source = Files.writeString(folder.resolve("Presence.java"), imports + recipe).toString();
+    var javac = ToolProvider.getSystemJavaCompiler();
+    assertThat(javac.run(null, null, null, "-parameters", "-proc:none", source)).isZero();
+  }
+
   private static Application start(String relay, String threads) {
     var original = Thread.currentThread().getContextClassLoader();
     Thread.currentThread().setContextClassLoader(page);
     try {
       return Application.startWithWeb(
-          "spring.main.sources=" + GuardedChat.class.getName() + ",Page$Presence",
+          "spring.main.sources=" + GuardedChat.class.getName() + ",Presence",
           relay,
           threads,
           "memberlist.secret-key=MDEyMzQ1Njc4OWFiY2RlZg==",
@@ -312,7 +327,7 @@ class WebSocketGuardsTest {
 
   @Test
   void theRecipeTellsWhoIsOnlineOnAllInstances() throws Exception {
-    var presence = applications.get(2).context().getBean(page.loadClass("Page$Presence"));
+    var presence = applications.get(2).context().getBean(page.loadClass("Presence"));
 
     Set<String> online = ReflectionTestUtils.invokeMethod(presence, "online");
 

@@ -1,4 +1,4 @@
-package io.memberlist.libraries;
+package io.memberlist.libraries.byname;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
