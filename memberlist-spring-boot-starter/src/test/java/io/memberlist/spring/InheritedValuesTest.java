@@ -43,6 +43,7 @@ import org.springframework.scheduling.annotation.Scheduled;
  * No callback runs as the tenant of whoever has started the node, or happened to need a new thread.
  */
 @Tag("boot")
+@Tag("sockets")
 class InheritedValuesTest {
 
   private static final String STARTUP = "set before startup";

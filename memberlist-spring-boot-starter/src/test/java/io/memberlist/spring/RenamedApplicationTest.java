@@ -61,6 +61,7 @@ import org.springframework.web.socket.messaging.WebSocketStompClient;
  */
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("sockets")
 class RenamedApplicationTest {
 
   private static final String NAME = "laptop";

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(300)
+@Tag("sockets")
 class RealClusterTest {
 
   private static final Duration LIMIT = ofSeconds(60);

@@ -3,12 +3,14 @@ package io.memberlist.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
 /** How many demo nodes run, and what follows from it. */
+@Tag("sockets")
 class DemoDefaultsTest {
 
   private static StandardEnvironment environment(Map<String, Object> properties) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Streams put together from captured segments. */
+@Tag("sockets")
 class TcpCaptureTest {
 
   private static final int CLIENT = 40_000;

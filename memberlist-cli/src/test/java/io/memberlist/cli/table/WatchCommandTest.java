@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.cli.Cli;
 import io.memberlist.cli.agent.AgentDriver;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("sockets")
 class WatchCommandTest {
 
   private static Cli.Result watch(StubActuator application, int count, String... more) {

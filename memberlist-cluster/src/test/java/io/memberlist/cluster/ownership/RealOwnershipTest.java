@@ -9,9 +9,11 @@ import io.memberlist.test.RealCluster;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What only real threads can show. */
+@Tag("sockets")
 class RealOwnershipTest {
 
   @Test

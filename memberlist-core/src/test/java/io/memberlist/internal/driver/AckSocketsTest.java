@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Acks and gossip as packets, seen by somebody who is no member or only seems to be one. */
+@Tag("sockets")
 class AckSocketsTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

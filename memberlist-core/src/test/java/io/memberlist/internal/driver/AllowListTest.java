@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.memberlist.Memberlist;
 import io.memberlist.internal.net.LoopbackAddresses;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("sockets")
 class AllowListTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

@@ -12,10 +12,12 @@ import io.memberlist.metrics.Metric;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A delegate that names its queue lets gossip rest while that is empty, and wakes it. */
+@Tag("sockets")
 class BroadcastQueueTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("sockets")
 class ClusterTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

@@ -7,9 +7,11 @@ import io.memberlist.Node;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("sockets")
 class ConflictDelegateTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

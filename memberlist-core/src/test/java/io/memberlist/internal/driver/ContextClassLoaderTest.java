@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Delegate;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A servlet container takes a thread with its class loader for one that a request has leaked. */
+@Tag("sockets")
 class ContextClassLoaderTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

@@ -12,10 +12,12 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Exceptions that the Javadoc of {@code Memberlist} promises for calls that cannot succeed. */
+@Tag("sockets")
 class DocumentedExceptionsTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

@@ -6,6 +6,7 @@ import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Encryption is rolled out without downtime: each node goes away and comes back at the same
  * address, twice three times.
  */
+@Tag("sockets")
 class EncryptionTransitionTest {
 
   private static final byte[] KEY = new byte[24];

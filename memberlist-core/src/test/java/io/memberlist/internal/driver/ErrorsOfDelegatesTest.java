@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Delegates that throw an {@code Error} of the application's own, as Kotlin's {@code TODO()} does:
  * the call fails, and the next one gets its chance.
  */
+@Tag("sockets")
 class ErrorsOfDelegatesTest {
 
   private static final class NotImplementedError extends Error {

@@ -14,12 +14,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Applications whose classes are missing, or whose assertions fail, in the middle of a callback.
  */
+@Tag("sockets")
 class FaultyDelegatesTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /** A node stops checking on itself while it is idle, and still logs what goes wrong later. */
 @Tag("long")
+@Tag("sockets")
 class IdleNodeTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

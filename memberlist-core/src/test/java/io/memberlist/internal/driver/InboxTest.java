@@ -9,8 +9,10 @@ import io.memberlist.internal.node.TaskPriority;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("sockets")
 class InboxTest {
 
   private static final long MANY_BYTES = 1 << 20;

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
  * A node accepts connections that ask for keep-alive. An idle connection may expire while a test is
  * held up, so the tests that need one try again.
  */
+@Tag("sockets")
 class KeepAliveReceiverTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

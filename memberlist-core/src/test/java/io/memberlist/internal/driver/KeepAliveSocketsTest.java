@@ -20,12 +20,14 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A busy channel between two whole nodes. The timing of keep-alive is tested in the simulator. */
+@Tag("sockets")
 class KeepAliveSocketsTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

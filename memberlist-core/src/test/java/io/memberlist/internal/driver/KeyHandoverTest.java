@@ -11,10 +11,12 @@ import io.memberlist.Memberlist;
 import io.memberlist.NoSeedReachableException;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node with only the old key gets the new one from its seed, if both allow that. */
+@Tag("sockets")
 class KeyHandoverTest {
 
   private static final byte[] OLD = "the old key, 128".getBytes(US_ASCII);

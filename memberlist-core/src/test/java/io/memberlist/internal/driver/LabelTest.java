@@ -11,12 +11,14 @@ import io.memberlist.NoSeedReachableException;
 import io.memberlist.metrics.Metric;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
+@Tag("sockets")
 class LabelTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

@@ -2,9 +2,11 @@ package io.memberlist.internal.driver;
 
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("sockets")
 class NotRunningTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Other calls overtake a call of {@code updateNode} that has already read its metadata. */
+@Tag("sockets")
 class OverlappingUpdatesTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

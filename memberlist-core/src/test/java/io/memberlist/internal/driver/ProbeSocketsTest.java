@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Probes over real sockets. The tests in {@code internal.core} check their exact times. */
 @Tag("long")
+@Tag("sockets")
 class ProbeSocketsTest {
 
   private static final byte[] OLD = {};

@@ -16,10 +16,12 @@ import java.net.SocketException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** State exchanges (§8.4) with a peer that speaks bytes. */
+@Tag("sockets")
 class PushPullStreamTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

@@ -20,10 +20,12 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Rejoin over sockets (§21.1); when and how often is a matter of the core. */
+@Tag("sockets")
 class RejoinRoundsTest {
 
   private static final Duration INTERVAL = Duration.ofMillis(50);

@@ -5,6 +5,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.metrics.Metric;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A member's end and return on real sockets. Suspicions, push/pulls and rejoin rounds outlast the
  * tests, so only the standing connections and the search for seeds can bring the news.
  */
+@Tag("sockets")
 class RestartSocketsTest {
 
   private static final Duration NEVER = Duration.ofDays(1);

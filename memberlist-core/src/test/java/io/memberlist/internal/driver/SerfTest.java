@@ -15,10 +15,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What Serf, which is built on this layer, relies on; over sockets. */
+@Tag("sockets")
 class SerfTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

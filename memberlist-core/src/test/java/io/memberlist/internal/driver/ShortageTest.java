@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledOnOs(
     value = {OS.LINUX, OS.MAC},
     disabledReason = "lowers a limit with the ulimit of a POSIX shell")
+@Tag("sockets")
 class ShortageTest {
 
   private static final int ROUNDS = 3;

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("sockets")
 class ShutdownTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

@@ -11,11 +11,13 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.LoggerFactory;
 
 /** A log that nobody reads: a full pipe, a disk that hangs. */
+@Tag("sockets")
 class SlowLogTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

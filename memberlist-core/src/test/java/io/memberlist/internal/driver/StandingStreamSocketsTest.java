@@ -12,10 +12,12 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Streams that stay open, so that a peer notices when the process ends. */
+@Tag("sockets")
 class StandingStreamSocketsTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node holds no more sockets than the peers that watch it need. */
+@Tag("sockets")
 class StandingStreamsTest {
 
   private final Deadlines deadlines = new Deadlines("a");

@@ -8,10 +8,12 @@ import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The answering side of stream pings. */
+@Tag("sockets")
 class StreamPingTest {
 
   private static final Ping PING =

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A process in which nodes come and go for months, as in an application server. */
 @Tag("extended")
+@Tag("sockets")
 class ThousandRestartsTest {
 
   private static final int WARM_UP = 100;

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * An application that throws, waits, leaves its threads interrupted and shuts its node down at any
  * moment: everything ends, nothing is left, and the node can be a member again afterwards.
  */
+@Tag("sockets")
 class UnrulyApplicationTest {
 
   @RegisterExtension final Nodes nodes = new Nodes();

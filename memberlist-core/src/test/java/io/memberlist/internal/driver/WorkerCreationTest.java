@@ -16,11 +16,13 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node's threads take nothing from the caller that starts the node, or first needs a worker. */
+@Tag("sockets")
 class WorkerCreationTest {
 
   private static final ThreadLocal<String> TENANT = new InheritableThreadLocal<>();

@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The library runs and logs with SLF4J 1.7, which Spring Boot 2.7 manages. */
+@Tag("sockets")
 class OlderSlf4jTest {
 
   /** Joins two nodes, fails to join a third, and ends when its input does. */

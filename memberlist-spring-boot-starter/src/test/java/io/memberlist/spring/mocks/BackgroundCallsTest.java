@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.event.EventListener;
 
@@ -22,6 +23,7 @@ import org.springframework.context.event.EventListener;
  * takes it over, with {@code when} and {@code doReturn} alike. So a test can only stub a spied node
  * reliably if the starter leaves that bean alone.
  */
+@Tag("sockets")
 class BackgroundCallsTest {
 
   static class Spy implements NodeDecorator {

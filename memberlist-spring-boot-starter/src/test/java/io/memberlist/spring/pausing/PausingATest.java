@@ -1,5 +1,6 @@
 package io.memberlist.spring.pausing;
 
+import org.junit.jupiter.api.Tag;
 import org.springframework.boot.test.context.SpringBootTest;
 
 /** One of three with two contexts on one port: {@link PausingTests}. */
@@ -7,4 +8,5 @@ import org.springframework.boot.test.context.SpringBootTest;
     classes = PausingTests.Application.class,
     webEnvironment = SpringBootTest.WebEnvironment.NONE,
     properties = "memberlist.name=A")
+@Tag("sockets")
 class PausingATest extends PausingTests {}

@@ -45,6 +45,7 @@ import reactor.core.publisher.Mono;
 /** Each feature is used while the JVM cannot create threads, and must work afterwards. */
 @Tag("long")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class ThreadShortageTest {
 
   private static final String DROPPED = "dropped because the JVM could not create a thread";

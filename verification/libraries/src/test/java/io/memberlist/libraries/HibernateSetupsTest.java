@@ -36,6 +36,7 @@ import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
  * Two instances whose Hibernate has tenants, starts in the background, and has their only cache.
  */
 @Tag("boot")
+@Tag("sockets")
 class HibernateSetupsTest {
 
   @Entity(name = "Article")

@@ -55,6 +55,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Two instances with one database, each with a second-level cache of its own. */
 @Tag("boot")
+@Tag("sockets")
 class SecondLevelCacheTest {
 
   private static final String CAFFEINE =

@@ -35,6 +35,7 @@ import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
  */
 // The samples contain the names of the entities, so this class must keep its name and package.
 @Tag("boot")
+@Tag("sockets")
 class HibernateReleasedBytesTest {
 
   private static final HexFormat HEX = HexFormat.of();

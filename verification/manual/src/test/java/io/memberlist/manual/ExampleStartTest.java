@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The start's cost is mostly class loading, and unlike time, that can be counted on any machine.
  */
 @Tag("long")
+@Tag("sockets")
 class ExampleStartTest {
 
   /** Before you raise this, run {@link ExampleStartBenchmark} and update the manual's figure. */

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "runs a script of the POSIX shell")
+@Tag("sockets")
 class MavenWrapperTest {
 
   private static final Path ROOT = Path.of("..", "..").toAbsolutePath();

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
@@ -23,6 +24,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The monitoring page, the alerts and the dashboard name the meters as Prometheus sees them. */
+@Tag("sockets")
 class MetersPageTest {
 
   private static final Pattern METRIC = Pattern.compile("memberlist_[a-z_]+");

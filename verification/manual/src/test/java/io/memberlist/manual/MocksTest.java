@@ -26,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 @SpringBootTest(
     classes = {Application.Empty.class, MocksTest.Reports.class},
     webEnvironment = SpringBootTest.WebEnvironment.NONE)
+@Tag("sockets")
 class MocksTest {
 
   @MockitoBean private MemberlistCoordinator coordinator;

@@ -27,6 +27,7 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 
 /** Two instances with Caffeine in front of one real Redis, under the same cache name. */
 @Tag("long")
+@Tag("sockets")
 class RedisBehindCaffeineTest {
 
   private static final Path SERVER = Path.of("/usr/bin/redis-server");

@@ -28,6 +28,7 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 
 /** Runs the long-running work of {@code docs/ownership.md} as in production. */
 @Tag("long")
+@Tag("sockets")
 class TenantConsumersTest {
 
   private static final List<String> TENANTS = List.of("acme", "globex", "initech");

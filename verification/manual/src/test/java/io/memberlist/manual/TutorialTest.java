@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that it shows. A loopback address of its own stands for {@code localhost}, and javac for Maven.
  */
 @Tag("extended")
+@Tag("sockets")
 class TutorialTest {
 
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w+)\\n(.*?)^```$");

@@ -6,6 +6,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -14,6 +15,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** Eureka's client asks for the health before the node starts. */
+@Tag("sockets")
 class BeforeStartTest {
 
   static final class Asker implements SmartInitializingSingleton {

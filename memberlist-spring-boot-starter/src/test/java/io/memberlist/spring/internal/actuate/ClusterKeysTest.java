@@ -26,6 +26,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 /** Changes the key of a cluster over HTTP, with the commands of the security page. */
 @Tag("long")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class ClusterKeysTest {
 
   private static final String PATH = "/actuator/memberlist/cluster-keys";

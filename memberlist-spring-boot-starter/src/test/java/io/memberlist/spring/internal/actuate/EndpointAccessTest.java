@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only the word "unrestricted" opens the operations, although Spring Boot has other ways. */
 @Tag("boot")
+@Tag("sockets")
 class EndpointAccessTest {
 
   private static final String ROOT = "/actuator/memberlist";

@@ -14,9 +14,11 @@ import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The endpoint as a console for JMX shows it. */
+@Tag("sockets")
 class EndpointJmxTest {
 
   private static TestApplication application;

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Names behind a section, in an application of either kind. */
 @ParameterizedClass
 @ValueSource(strings = {"servlet", "reactive"})
+@Tag("sockets")
 record EndpointPathsTest(String kind) {
 
   private static final String ROOT = "/actuator/memberlist";

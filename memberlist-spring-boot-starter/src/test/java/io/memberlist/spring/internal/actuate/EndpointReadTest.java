@@ -12,9 +12,11 @@ import java.time.Instant;
 import java.util.Base64;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the endpoint shows, over HTTP. */
+@Tag("sockets")
 class EndpointReadTest {
 
   private static final String ROOT = "/actuator/memberlist";

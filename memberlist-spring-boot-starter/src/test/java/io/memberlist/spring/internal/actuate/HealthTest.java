@@ -11,6 +11,7 @@ import io.memberlist.spring.test.TestApplication;
 import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -27,6 +28,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /** When the application is healthy. */
+@Tag("sockets")
 class HealthTest {
 
   private static final String HEALTH = "/actuator/health/memberlist";

@@ -3,9 +3,11 @@ package io.memberlist.spring.internal.actuate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.spring.test.TestApplication;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code /actuator/info} says of the node. */
+@Tag("sockets")
 class InfoTest {
 
   @Test

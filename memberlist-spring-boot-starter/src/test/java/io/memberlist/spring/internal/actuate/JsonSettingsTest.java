@@ -39,6 +39,7 @@ import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
  * settings and no isolated mapper, so it answers as the releases did.
  */
 @Tag("boot")
+@Tag("sockets")
 class JsonSettingsTest {
 
   private static final String ROOT = "/actuator/memberlist";

@@ -9,9 +9,11 @@ import java.util.Base64;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The keyring over HTTP. */
+@Tag("sockets")
 class KeysTest {
 
   private static final String KEYS = "/actuator/memberlist/keys";

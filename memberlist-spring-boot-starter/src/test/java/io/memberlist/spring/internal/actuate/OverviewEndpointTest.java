@@ -31,6 +31,7 @@ import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerCo
 /** The view of all instances and the advice, in real applications. */
 @Tag("boot")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class OverviewEndpointTest {
 
   private static final String ENDPOINT = "/actuator/memberlist/";

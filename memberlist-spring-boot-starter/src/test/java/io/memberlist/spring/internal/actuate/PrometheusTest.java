@@ -6,9 +6,11 @@ import io.memberlist.spring.test.TestApplication;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The meters as Prometheus sees them. */
+@Tag("sockets")
 class PrometheusTest {
 
   private static TestApplication application;

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** No output of the application holds a key. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class SecretsTest {
 
   private static final byte[] SECRET = "secret-key-of-16".getBytes(StandardCharsets.US_ASCII);

@@ -15,9 +15,11 @@ import io.memberlist.spring.test.TestApplication;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Answers of the endpoint about tags that need a special node. */
+@Tag("sockets")
 class TagOperationsTest {
 
   private static final String PATH = "/actuator/memberlist/tags/colour";

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Prometheus drops all targets that an answer with status 200 lacks. */
 @Tag("long")
+@Tag("sockets")
 class UnjoinedTargetsTest {
 
   private static final String PATH = "/actuator/memberlist/prometheus";

@@ -17,6 +17,7 @@ import org.springframework.web.socket.handler.TextWebSocketHandler;
 
 /** The advice finds the web beans under the names that Spring itself gives them. */
 @Tag("boot")
+@Tag("sockets")
 class WebAdviceTest {
 
   @EnableWebSocket

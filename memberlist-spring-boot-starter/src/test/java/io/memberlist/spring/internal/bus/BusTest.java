@@ -32,6 +32,7 @@ import org.springframework.messaging.converter.MessageConverter;
 
 /** Two instances of one application that have the same id, and one of another application. */
 @Tag("long")
+@Tag("sockets")
 class BusTest {
 
   private static final String KEY = "memberlist.secret-key=MDEyMzQ1Njc4OWFiY2RlZg==";

@@ -57,6 +57,7 @@ import reactor.core.scheduler.Schedulers;
 
 /** With whole applications: what one removes from its cache, the others remove as well. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class CacheEvictionTest {
 
   private static TestApplication a;

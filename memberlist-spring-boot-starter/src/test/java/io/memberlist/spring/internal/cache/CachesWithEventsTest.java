@@ -48,6 +48,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** What an application sees that has both shared caches and listeners. */
 @Tag("boot")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class CachesWithEventsTest {
 
   @ClusterEvent("repriced")

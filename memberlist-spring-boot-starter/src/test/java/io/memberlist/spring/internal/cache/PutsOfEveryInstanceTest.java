@@ -31,6 +31,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** A put stays local in code that every instance runs, and only there. */
 @Tag("boot")
+@Tag("sockets")
 class PutsOfEveryInstanceTest {
 
   private static final String WITHOUT_REGISTRY =

@@ -45,6 +45,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** Which caches are shared, with and without a list, and what the start says of the others. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class WhichCachesTest {
 
   private static final String ENABLED = "memberlist.cache-eviction.enabled=true";

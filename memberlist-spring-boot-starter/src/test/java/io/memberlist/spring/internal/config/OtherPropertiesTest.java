@@ -10,11 +10,13 @@ import io.memberlist.spring.internal.jobs.MemberlistCoordinatorAutoConfiguration
 import io.memberlist.spring.internal.node.Nodes;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.core.NestedExceptionUtils;
 
 /** The properties of all sections are checked together. */
+@Tag("sockets")
 class OtherPropertiesTest {
 
   private static List<Violation> violations(String... properties) {

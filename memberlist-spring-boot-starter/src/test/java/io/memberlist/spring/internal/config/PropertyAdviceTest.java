@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.spring.internal.node.Nodes;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** What Boot allows, but nobody means, is said at the start. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class PropertyAdviceTest {
 
   private static List<String> said(CapturedOutput output) {

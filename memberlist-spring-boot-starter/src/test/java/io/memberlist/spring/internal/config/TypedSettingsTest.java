@@ -13,6 +13,7 @@ import io.memberlist.spring.internal.node.Nodes;
 import io.memberlist.spring.internal.node.Seeds;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Settings as people type them, and as files and variables hand them on. */
+@Tag("sockets")
 class TypedSettingsTest {
 
   private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";

@@ -28,6 +28,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** What users read when an application waits for the cluster and does not find it. */
 @Tag("boot")
+@Tag("sockets")
 class JoinFailureAnalysisTest extends StartFailures {
 
   private static final String JOIN_ACTION =

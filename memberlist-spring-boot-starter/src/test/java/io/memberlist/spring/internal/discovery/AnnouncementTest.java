@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ import org.springframework.web.client.RestClient;
 
 /** What an instance tells others and its operator. Properties stand in for the web server. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class AnnouncementTest {
 
   private final Peers peers = new Peers();

@@ -29,6 +29,7 @@ import org.springframework.context.event.EventListener;
 
 /** Whole applications find one another through Spring Cloud. */
 @Tag("boot")
+@Tag("sockets")
 class DiscoveryTest {
 
   private final List<AutoCloseable> started = new ArrayList<>();

@@ -42,6 +42,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 
 /** Real calls between applications in one JVM. */
 @Tag("boot")
+@Tag("sockets")
 class LoadBalancerTest {
 
   /** Of most tests, which add instances of their own. */

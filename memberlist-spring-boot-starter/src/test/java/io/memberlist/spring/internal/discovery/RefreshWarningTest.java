@@ -24,6 +24,7 @@ import org.springframework.cloud.context.refresh.ContextRefresher;
 /** A refresh names what it has changed and the node cannot follow, and nothing else. */
 @Tag("boot")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class RefreshWarningTest {
 
   private static final String OLD_KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";

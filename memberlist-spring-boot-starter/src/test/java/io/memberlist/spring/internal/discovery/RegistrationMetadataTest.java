@@ -10,6 +10,7 @@ import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.node.AnnouncedTags;
 import io.memberlist.spring.test.Peers;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -23,6 +24,7 @@ import org.springframework.context.ApplicationContext;
 
 /** What an application puts into its registration's metadata is announced, as with Eureka. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class RegistrationMetadataTest {
 
   private final ApplicationContextRunner runner =

@@ -26,6 +26,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** A whole application avoids instances that do not work, and shows them to Prometheus. */
 @Tag("long")
+@Tag("sockets")
 class UnhealthyInstancesTest {
 
   private static final AtomicInteger CHECKS = new AtomicInteger();

@@ -7,9 +7,11 @@ import io.memberlist.metrics.Metric;
 import io.memberlist.spring.test.TestApplication;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The starter must not wrap the transport, because that would switch keep-alive off. */
+@Tag("sockets")
 class BusyChannelTest {
 
   @Test

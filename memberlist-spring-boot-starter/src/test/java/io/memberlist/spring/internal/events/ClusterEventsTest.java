@@ -29,6 +29,7 @@ import org.springframework.context.event.EventListener;
 
 /** Cluster events between whole applications. */
 @Tag("boot")
+@Tag("sockets")
 class ClusterEventsTest {
 
   private static final String[] PACKAGES = {

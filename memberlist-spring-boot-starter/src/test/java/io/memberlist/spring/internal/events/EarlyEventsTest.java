@@ -35,6 +35,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 /** Events that are published before the node has started. */
 @Tag("long")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class EarlyEventsTest {
 
   private final Peers peers = new Peers();

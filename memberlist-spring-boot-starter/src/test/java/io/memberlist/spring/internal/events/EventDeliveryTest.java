@@ -30,6 +30,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** What the starter adds to the promise of a channel, between real nodes. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class EventDeliveryTest {
 
   private final Peers peers = new Peers();

@@ -41,6 +41,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Cluster events while an application starts and stops. */
 @Tag("long")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 public class EventLifecycleTest {
 
   private final Peers peers = new Peers();

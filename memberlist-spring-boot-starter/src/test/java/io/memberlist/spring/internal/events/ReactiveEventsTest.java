@@ -14,6 +14,7 @@ import io.memberlist.spring.internal.cache.MemberlistCacheEvictionAutoConfigurat
 import io.memberlist.spring.test.ReactiveDatabase;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
@@ -26,6 +27,7 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 
+@Tag("sockets")
 class ReactiveEventsTest {
 
   private final ApplicationContextRunner bare =

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ import reactor.core.publisher.Mono;
 
 /** What one service publishes, as it goes out of its node, and what another makes of it. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class ServicesTest {
 
   private static final String SNAKE = "spring.jackson.property-naming-strategy=SNAKE_CASE";

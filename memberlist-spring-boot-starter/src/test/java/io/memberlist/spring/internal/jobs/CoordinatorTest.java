@@ -21,6 +21,7 @@ import org.springframework.context.event.EventListener;
 
 /** The coordinator among whole applications. */
 @Tag("boot")
+@Tag("sockets")
 class CoordinatorTest {
 
   private final List<TestApplication> started = new ArrayList<>();

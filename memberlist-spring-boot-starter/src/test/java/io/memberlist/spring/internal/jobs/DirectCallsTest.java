@@ -40,6 +40,7 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 /** A call that no scheduler makes runs somewhere, or the application does not start. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class DirectCallsTest {
 
   private static final Duration LONG = Duration.ofSeconds(30);

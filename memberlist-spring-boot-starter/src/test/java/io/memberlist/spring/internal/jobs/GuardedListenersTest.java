@@ -23,6 +23,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 /** A guarded listener misses the failure of the coordinator itself, and startup says so. */
 @Tag("boot")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class GuardedListenersTest {
 
   static class Lossy implements ApplicationListener<NodeLeftEvent> {

@@ -8,6 +8,7 @@ import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import reactor.core.publisher.Mono;
 
 /** What becomes of a job when Spring creates and destroys its bean. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class JobCallbacksTest {
 
   private static final String YEARLY = "0 0 0 1 1 *";

@@ -8,6 +8,7 @@ import io.memberlist.spring.cluster.RunOnCoordinator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -24,6 +25,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 /** A job in a circular reference, which the application allows. */
+@Tag("sockets")
 class JobCyclesTest {
 
   @EnableScheduling

@@ -29,6 +29,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import reactor.core.publisher.Mono;
 
 /** What Spring adds to a hand-over: its scheduler, its shutdown, and its names. */
+@Tag("sockets")
 class JobHandOverTest {
 
   private static final Duration LONG = Duration.ofSeconds(30);

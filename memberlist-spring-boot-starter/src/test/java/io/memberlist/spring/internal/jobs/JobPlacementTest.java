@@ -54,6 +54,7 @@ import org.springframework.scheduling.config.ScheduledTask;
 
 /** Which instance of a Spring application runs a job, and what it tells of that. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class JobPlacementTest {
 
   private static final Duration LONG = Duration.ofSeconds(30);

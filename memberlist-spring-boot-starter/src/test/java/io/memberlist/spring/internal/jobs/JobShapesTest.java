@@ -36,6 +36,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import reactor.core.publisher.Mono;
 
 /** Every shape of method that {@code @Scheduled} accepts works, or is refused at the start. */
+@Tag("sockets")
 class JobShapesTest {
 
   private static final String EACH_SECOND = "* * * * * *";

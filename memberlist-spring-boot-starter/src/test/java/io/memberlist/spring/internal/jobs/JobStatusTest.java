@@ -32,6 +32,7 @@ import org.springframework.scheduling.config.ScheduledTaskHolder;
 /** What an instance says about scheduled jobs that are waiting, and why they wait. */
 @Tag("long")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class JobStatusTest {
 
   private static final Duration LONG = Duration.ofSeconds(30);

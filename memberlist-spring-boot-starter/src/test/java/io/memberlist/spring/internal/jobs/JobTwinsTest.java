@@ -45,6 +45,7 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
  * The annotation decides where and when a job runs, and not how. Each job has an unguarded twin.
  */
 @Tag("boot")
+@Tag("sockets")
 class JobTwinsTest {
 
   private static final Duration LONG = Duration.ofSeconds(60);

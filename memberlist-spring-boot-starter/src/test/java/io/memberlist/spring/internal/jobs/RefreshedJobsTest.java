@@ -24,6 +24,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** A refresh destroys a bean with a guarded job in the same steps as without the starter. */
 @Tag("boot")
+@Tag("sockets")
 class RefreshedJobsTest {
 
   @EnableScheduling

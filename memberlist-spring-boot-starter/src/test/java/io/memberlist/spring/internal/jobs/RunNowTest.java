@@ -41,6 +41,7 @@ import reactor.core.publisher.Mono;
 /** A worker has the jobs, and a web instance without any guarded method starts them. */
 @Tag("long")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class RunNowTest {
 
   private static final String YEARLY = "0 0 2 1 1 *";

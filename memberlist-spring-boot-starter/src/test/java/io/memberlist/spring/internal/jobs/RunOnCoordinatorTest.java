@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** Methods that only the coordinator runs. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class RunOnCoordinatorTest {
 
   private static final Duration LONG = Duration.ofSeconds(30);

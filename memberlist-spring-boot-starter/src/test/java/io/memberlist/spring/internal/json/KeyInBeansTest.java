@@ -44,6 +44,7 @@ import org.springframework.util.ReflectionUtils;
 
 /** No bean, and nothing that it returns, leads a mapper that reads private fields to the key. */
 @Tag("boot")
+@Tag("sockets")
 class KeyInBeansTest {
 
   private static final List<Class<?>> BEANS =

@@ -37,6 +37,7 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /** The starter's copy of a mapper bean treats the application's types as the original does. */
 @Tag("boot")
+@Tag("sockets")
 class MapperTwinsTest {
 
   private static final User ANN = new User("Ann", "secret", 0.5, null);

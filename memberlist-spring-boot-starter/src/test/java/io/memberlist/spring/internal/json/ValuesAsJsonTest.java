@@ -42,6 +42,7 @@ import tools.jackson.databind.JsonNode;
 
 /** What a controller answers that returns one of our values, or sends it in a stream. */
 @Tag("boot")
+@Tag("sockets")
 class ValuesAsJsonTest {
 
   private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";

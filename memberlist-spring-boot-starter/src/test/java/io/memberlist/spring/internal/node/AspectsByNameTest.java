@@ -20,6 +20,7 @@ import org.springframework.context.annotation.Role;
 
 /** An aspect that selects beans by a word in their names also meets those of the starter. */
 @Tag("boot")
+@Tag("sockets")
 class AspectsByNameTest {
 
   private static final List<String> WORDS =

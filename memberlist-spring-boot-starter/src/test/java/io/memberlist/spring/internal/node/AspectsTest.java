@@ -29,6 +29,7 @@ import org.springframework.util.ClassUtils;
 
 /** An aspect that an application applies to all beans also meets those of the starter. */
 @Tag("boot")
+@Tag("sockets")
 class AspectsTest {
 
   /** Spring turns an aspect into such an advisor. With this role, it needs no AspectJ. */

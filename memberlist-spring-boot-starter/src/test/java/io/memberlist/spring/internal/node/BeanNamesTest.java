@@ -21,6 +21,7 @@ import org.springframework.core.type.AnnotationMetadata;
 
 /** With all features on, an application may give its beans the names that come to mind first. */
 @Tag("boot")
+@Tag("sockets")
 class BeanNamesTest {
 
   private static final List<String> NAMES =

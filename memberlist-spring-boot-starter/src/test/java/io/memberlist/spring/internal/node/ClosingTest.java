@@ -64,6 +64,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** What an application relies on while its context closes, and its node outlives its work. */
 @Tag("boot")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class ClosingTest {
 
   private final Peers peers = new Peers();

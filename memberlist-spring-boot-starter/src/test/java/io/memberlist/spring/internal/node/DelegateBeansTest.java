@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
@@ -35,6 +36,7 @@ import org.springframework.core.annotation.Order;
 
 /** Delegates, transport and others as beans. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class DelegateBeansTest {
 
   private final List<Memberlist> others = new ArrayList<>();

@@ -34,6 +34,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.test.util.AopTestUtils;
 
 /** The starter postpones its own end, and leaves the order of the application's beans alone. */
+@Tag("sockets")
 class DestructionOrderTest {
 
   private final List<String> calls = new ArrayList<>();

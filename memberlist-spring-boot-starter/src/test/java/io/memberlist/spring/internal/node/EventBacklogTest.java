@@ -23,6 +23,7 @@ import org.springframework.context.ApplicationListener;
 
 /** Listeners that take long. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class EventBacklogTest {
 
   @RegisterExtension private final Peers peers = new Peers();

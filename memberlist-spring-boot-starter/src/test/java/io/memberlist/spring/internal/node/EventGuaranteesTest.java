@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -36,6 +37,7 @@ import org.springframework.scheduling.annotation.EnableAsync;
 
 /** What listeners can rely on: order, no loss at the start, and what listeners may do. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class EventGuaranteesTest {
 
   @RegisterExtension private final Peers peers = new Peers();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.cache.CacheManager;
@@ -25,6 +26,7 @@ import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerCo
  * Spring Cloud Stream binds an application's function by itself only if no other bean has a type of
  * {@code java.util.function}.
  */
+@Tag("sockets")
 class FunctionBeansTest {
 
   @Test

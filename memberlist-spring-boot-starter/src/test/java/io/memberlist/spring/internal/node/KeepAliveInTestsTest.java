@@ -25,6 +25,7 @@ import org.springframework.test.annotation.DirtiesContext;
       "memberlist.keep-alive=true",
       "memberlist.leave.propagation-delay=0"
     })
+@Tag("sockets")
 class KeepAliveInTestsTest {
 
   private static Set<Thread> earlier;

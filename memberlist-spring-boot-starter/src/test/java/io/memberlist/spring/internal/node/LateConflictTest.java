@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The holder of an instance's default name is too slow to answer while that instance joins. */
+@Tag("sockets")
 class LateConflictTest {
 
   @RegisterExtension private final Peers peers = new Peers();

@@ -42,6 +42,7 @@ import org.springframework.context.SmartLifecycle;
 
 /** Without a web server: start, join, leave, and start again. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class LifecycleTest {
 
   private final List<Memberlist> others = new ArrayList<>();

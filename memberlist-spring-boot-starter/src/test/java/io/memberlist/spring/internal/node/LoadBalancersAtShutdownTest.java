@@ -21,6 +21,7 @@ import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 
 /** Spring Cloud's load balancers serve calls by name until the application's beans have ended. */
 @Tag("boot")
+@Tag("sockets")
 class LoadBalancersAtShutdownTest {
 
   /** Stands for an executor that finishes its tasks when it is destroyed. */

@@ -15,6 +15,7 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.springframework.context.ApplicationContext;
 
 /** One configuration starts several instances on a machine, if all its seeds are there. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class OneMachineTest {
 
   /** Each test has a loopback address of its own, on which the default port is free. */

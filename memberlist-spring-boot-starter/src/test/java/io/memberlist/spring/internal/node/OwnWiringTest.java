@@ -43,6 +43,7 @@ import org.springframework.context.support.GenericApplicationContext;
 /** An application with its own node or configuration is told what then has no effect. */
 @Tag("boot")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class OwnWiringTest {
 
   private static final String SEEDS = "memberlist.join.seeds=127.0.0.1:1";

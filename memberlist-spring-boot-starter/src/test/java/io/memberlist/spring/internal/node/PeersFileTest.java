@@ -24,6 +24,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /** {@code memberlist.rejoin.peers-file}: known peers survive a restart. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class PeersFileTest {
 
   @RegisterExtension final Peers peers = new Peers();

@@ -28,6 +28,7 @@ import org.springframework.context.event.EventListener;
 /** Calls that are queued when the web server stops are made before Spring stops anything else. */
 @Tag("boot")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class QueuedAtStopTest {
 
   private static final String STILL_RUNNING = "still running";

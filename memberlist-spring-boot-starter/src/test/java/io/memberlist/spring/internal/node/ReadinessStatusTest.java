@@ -17,6 +17,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** Which statuses of a real readiness group count as up, beside what its probe answers. */
 @Tag("boot")
+@Tag("sockets")
 class ReadinessStatusTest {
 
   private static volatile String status = "UP";

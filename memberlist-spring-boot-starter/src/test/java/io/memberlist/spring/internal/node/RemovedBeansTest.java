@@ -31,6 +31,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** With all features on, a bean that the application has removed can be collected. */
 @Tag("boot")
+@Tag("sockets")
 class RemovedBeansTest {
 
   static class Client implements DisposableBean {

@@ -39,6 +39,7 @@ import org.springframework.context.event.EventListener;
 
 /** A node that has ended by itself is no silent one: everybody is told, and it comes back. */
 @Tag("boot")
+@Tag("sockets")
 class RestartTest {
 
   private static final AtomicReference<PacketListener> PACKETS = new AtomicReference<>();

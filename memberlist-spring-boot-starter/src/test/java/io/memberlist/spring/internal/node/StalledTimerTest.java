@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The timer of the election and of ownership is watched on real threads, also on a lone node. */
+@Tag("sockets")
 class StalledTimerTest implements QuorumGuard.User {
 
   private volatile boolean heapIsFull = true;

@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.SeedProvider;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code memberlist.standalone}, the one line for the tests of an application. */
+@Tag("sockets")
 class StandaloneTest {
 
   @RegisterExtension final Peers peers = new Peers();

@@ -54,6 +54,7 @@ import org.springframework.context.event.EventListener;
  */
 @Tag("boot")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class StartAndStopTest {
 
   private static final String KEY = "memberlist.secret-key=MDEyMzQ1Njc4OWFiY2RlZg==";

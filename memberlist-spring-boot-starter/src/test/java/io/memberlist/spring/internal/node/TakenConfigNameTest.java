@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 
 /** The application has a bean named {@code memberlistConfig} that is not the node's. */
+@Tag("sockets")
 class TakenConfigNameTest {
 
   private final ApplicationContextRunner runner =

@@ -6,6 +6,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.actuate.MemberlistSanitizingAutoConfiguration;
 import io.micrometer.observation.ObservationRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.Sanitizer;
@@ -14,6 +15,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** A bean of the application that happens to have the name of one of ours switches nothing off. */
+@Tag("sockets")
 class TakenNamesTest {
 
   private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";

@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -18,6 +19,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** A first host without a key says that other machines try to join it. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class TripwireTest {
 
   private static final InetAddress HOST = InetAddress.getLoopbackAddress();

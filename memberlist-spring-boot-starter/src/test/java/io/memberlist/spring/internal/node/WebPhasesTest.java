@@ -30,6 +30,7 @@ import org.springframework.context.annotation.Bean;
 
 /** When the node starts and stops, relative to a real web server with its own management port. */
 @Tag("boot")
+@Tag("sockets")
 class WebPhasesTest {
 
   /** In the order of what happened, on whatever thread. */

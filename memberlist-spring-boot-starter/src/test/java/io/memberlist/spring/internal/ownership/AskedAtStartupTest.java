@@ -14,6 +14,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 /** The line about an early call is logged only if the application was told that it owns nothing. */
 @Tag("long")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class AskedAtStartupTest {
 
   private static final String LINE = "isMine or mine() was called before";

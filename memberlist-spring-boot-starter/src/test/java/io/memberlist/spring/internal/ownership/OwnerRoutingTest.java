@@ -29,6 +29,7 @@ import org.springframework.web.client.RestClient;
 
 /** A gateway that owns nothing calls three instances, of which two use ownership. */
 @Tag("long")
+@Tag("sockets")
 class OwnerRoutingTest {
 
   private static final List<String> TENANTS =

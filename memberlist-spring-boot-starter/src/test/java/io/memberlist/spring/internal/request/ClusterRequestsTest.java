@@ -40,6 +40,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 
 @Tag("boot")
+@Tag("sockets")
 class ClusterRequestsTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -44,6 +44,7 @@ import org.springframework.util.unit.DataSize;
 import reactor.core.publisher.Flux;
 
 /** Which methods are found, and which configurations fail the start. */
+@Tag("sockets")
 class HandlersTest {
 
   @Test

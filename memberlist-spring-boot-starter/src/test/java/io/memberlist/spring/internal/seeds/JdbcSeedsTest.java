@@ -28,6 +28,7 @@ import org.springframework.context.annotation.Bean;
 
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("boot")
+@Tag("sockets")
 class JdbcSeedsTest {
 
   private final DataSource database = Sql.h2();

@@ -19,6 +19,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 @Tag("long")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class PostgresSeedsTest extends SeedTableContract {
 
   private static Postgres server;

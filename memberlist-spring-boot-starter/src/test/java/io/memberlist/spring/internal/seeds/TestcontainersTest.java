@@ -10,6 +10,7 @@ import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.test.Peers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -28,6 +29,7 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
 
 /** Containers of tests as seeds. None is started for real. */
+@Tag("sockets")
 class TestcontainersTest {
 
   private final Peers peers = new Peers();

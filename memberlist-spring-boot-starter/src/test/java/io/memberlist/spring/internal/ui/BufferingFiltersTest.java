@@ -24,6 +24,7 @@ import org.springframework.web.util.ContentCachingResponseWrapper;
 
 /** The live page behind servlet filters that keep a response until it is complete. */
 @Tag("boot")
+@Tag("sockets")
 class BufferingFiltersTest {
 
   private static TestApplication application;

@@ -25,6 +25,7 @@ import org.springframework.boot.web.servlet.ServletContextInitializer;
 
 /** Unlike Tomcat, Jetty does not end a request by itself after a failed write. */
 @Tag("long")
+@Tag("sockets")
 class ClosedPageOnJettyTest {
 
   static class Jetty implements ServletWebServerFactory, WebServer {

@@ -24,6 +24,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 /** An operator closes the live page of an application that handles all exceptions in one place. */
 @Tag("boot")
+@Tag("sockets")
 class ClosedPageTest {
 
   @RestControllerAdvice

@@ -27,6 +27,7 @@ import org.springframework.core.SpringProperties;
 
 /** The page's port after AOT processing, which fixes whether the actuator has a port of its own. */
 @Tag("long")
+@Tag("sockets")
 public class PageAfterAotTest {
 
   private static final List<String> PROPERTIES =

@@ -27,6 +27,7 @@ import org.springframework.web.bind.annotation.RestController;
  * Boot 4.2 prevents this itself, so only the run on 3.5 tests the starter's own protection.
  */
 @Tag("boot")
+@Tag("sockets")
 class RequestAfterClosedPageTest {
 
   @RestController

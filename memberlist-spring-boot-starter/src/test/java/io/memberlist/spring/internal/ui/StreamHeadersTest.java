@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** A server's headers are not thread-safe, and filters set some on the request's thread. */
 @Tag("boot")
+@Tag("sockets")
 class StreamHeadersTest {
 
   /** Holds other threads back from the response until the request's thread is back here. */

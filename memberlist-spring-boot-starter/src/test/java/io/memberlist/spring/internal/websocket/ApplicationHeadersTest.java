@@ -8,6 +8,7 @@ import io.memberlist.spring.cluster.LocalClients;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -33,6 +34,7 @@ import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerCo
 
 /** A header that cannot travel fails the send if anything could read it, even on one instance. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class ApplicationHeadersTest {
 
   enum Audience {

@@ -37,6 +37,7 @@ import org.springframework.web.socket.messaging.WebSocketStompClient;
 /** Spring closes the STOMP sessions of an instance that stops, and the application tells others. */
 @Tag("boot")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class StopWithSessionsTest {
 
   private static TestApplication start(String name, String seed) {

@@ -60,6 +60,7 @@ import org.springframework.web.socket.sockjs.client.WebSocketTransport;
 
 /** Real STOMP clients on three instances. */
 @Tag("long")
+@Tag("sockets")
 class WebSocketTest {
 
   private static final List<TestApplication> instances = new ArrayList<>();

@@ -18,6 +18,7 @@ import org.springframework.messaging.simp.SimpMessagingTemplate;
 /** An application whose instances do not all serve WebSocket clients. */
 @Tag("long")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("sockets")
 class WorkersTest {
 
   private static final List<Class<?>> BROKER = List.of(WebSocketTest.Broker.class);

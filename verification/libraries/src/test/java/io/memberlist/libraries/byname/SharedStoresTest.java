@@ -39,6 +39,7 @@ import org.springframework.data.couchbase.cache.CouchbaseCacheWriter;
  * a listed name. The caches are the libraries' own, and mocks replace what would call a server.
  */
 @Tag("boot")
+@Tag("sockets")
 class SharedStoresTest {
 
   private static final String NAME = "prices";

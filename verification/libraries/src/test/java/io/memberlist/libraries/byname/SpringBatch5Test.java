@@ -12,6 +12,7 @@ import org.springframework.context.annotation.Bean;
 
 /** Spring Boot 3.5 brings Spring Batch 5, which has its {@code Job} in another package than 6. */
 @Tag("boot")
+@Tag("sockets")
 class SpringBatch5Test {
 
   static class Batch {

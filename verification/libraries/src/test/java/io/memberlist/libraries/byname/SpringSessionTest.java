@@ -29,6 +29,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** An application that uses Spring Session is not advised to use it. */
 @Tag("boot")
+@Tag("sockets")
 class SpringSessionTest {
 
   private final HttpClient client = HttpClient.newHttpClient();
