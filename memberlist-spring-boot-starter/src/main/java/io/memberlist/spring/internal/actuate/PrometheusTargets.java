@@ -37,8 +37,7 @@ final class PrometheusTargets {
    * whereas an incomplete list would replace them.
    */
   static void requireComplete(Memberlist memberlist, JoinBoard board, Seeds seeds) {
-    boolean knowsAll =
-        memberlist.numMembers() > 1 || board.status().joined() || board.isAlone() || !seeds.any();
+    boolean knowsAll = memberlist.numMembers() > 1 || board.isSettled() || !seeds.any();
     if (memberlist.status() != Memberlist.Status.RUNNING || !knowsAll) {
       throw EndpointException.of(
           EndpointException.UNAVAILABLE,

@@ -54,7 +54,7 @@ final class JobRunner {
   private final Coordinator coordinator;
   private final Election election;
   private final BooleanSupplier alone;
-  private final @Nullable ConfigurableApplicationContext context;
+  private final ConfigurableApplicationContext context;
   private final TaskDecorator decorator;
   private final Executor newThread;
   private final boolean callsStandForTicks;
@@ -82,14 +82,14 @@ final class JobRunner {
       Memberlist node,
       Coordinator coordinator,
       BooleanSupplier alone,
-      @Nullable ConfigurableApplicationContext context) {
+      ConfigurableApplicationContext context) {
     this.node = node;
     this.coordinator = coordinator;
     this.election = coordinator.election();
     this.alone = alone;
     this.context = context;
-    decorator = new SchedulerDecorator(context == null ? null : context.getBeanFactory());
-    callsStandForTicks = context != null && TestMode.isInMemory(context.getEnvironment());
+    decorator = new SchedulerDecorator(context.getBeanFactory());
+    callsStandForTicks = TestMode.isInMemory(context.getEnvironment());
     var threads = ApplicationThreads.of(context);
     newThread = ApplicationThreads.perJob(threads, "late-");
     manualRuns = new ManualRuns(node, this, ApplicationThreads.perJob(threads, "run-now-"));
@@ -121,9 +121,8 @@ final class JobRunner {
 
   /** Registers the meters. It looks up beans, so the caller must hold no lock. */
   void registerMeters() {
-    if (context != null
-        && ClassUtils.isPresent(
-            "io.micrometer.core.instrument.MeterRegistry", getClass().getClassLoader())) {
+    if (ClassUtils.isPresent(
+        "io.micrometer.core.instrument.MeterRegistry", getClass().getClassLoader())) {
       meters = JobMeters.register(node, election, context);
     }
   }
@@ -394,10 +393,7 @@ final class JobRunner {
   }
 
   private Executor scheduler() {
-    var scheduler =
-        context == null
-            ? null
-            : context.getBeanFactory().getBeanProvider(TaskScheduler.class).getIfUnique();
+    var scheduler = context.getBeanFactory().getBeanProvider(TaskScheduler.class).getIfUnique();
     return scheduler instanceof Executor executor ? executor : newThread;
   }
 

@@ -7,6 +7,7 @@ import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.node.AnnouncedTags;
+import io.memberlist.spring.internal.node.InstanceState;
 import io.memberlist.spring.internal.node.ServiceAnnouncement;
 import io.memberlist.spring.internal.ownership.MemberlistOwnershipAutoConfiguration;
 import java.util.stream.Stream;
@@ -17,7 +18,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
@@ -45,14 +46,15 @@ public final class MemberlistCoordinatorAutoConfiguration {
   NodeCoordinator memberlistCoordinator(
       ObjectProvider<Memberlist> memberlist,
       MemberlistCoordinatorProperties properties,
-      ApplicationContext context,
+      InstanceState state,
+      ConfigurableApplicationContext context,
       ObjectProvider<ServiceAnnouncement> announcement,
       AnnouncedTags tags,
       Environment environment) {
     if (announcement.getIfAvailable() == null) {
       tags.beforeAnnouncing(() -> describe(tags, memberlist, environment));
     }
-    return new NodeCoordinator(memberlist::getObject, properties, tags, context);
+    return new NodeCoordinator(memberlist::getObject, properties, tags, state, context);
   }
 
   /**

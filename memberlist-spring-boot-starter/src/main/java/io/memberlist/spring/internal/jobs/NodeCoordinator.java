@@ -22,7 +22,7 @@ import io.memberlist.spring.internal.SoleInstance;
 import io.memberlist.spring.internal.TestMode;
 import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.node.AnnouncedTags;
-import io.memberlist.spring.internal.node.JoinBoard;
+import io.memberlist.spring.internal.node.InstanceState;
 import io.memberlist.spring.internal.node.Phases;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,8 +47,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -69,14 +67,14 @@ public final class NodeCoordinator extends MemberlistCoordinator
 
   private final Supplier<Memberlist> memberlist;
   private final MemberlistCoordinatorProperties properties;
-  private final @Nullable AnnouncedTags tags;
-  private final ApplicationEventPublisher publisher;
+  private final AnnouncedTags tags;
+  private final InstanceState state;
+  private final ConfigurableApplicationContext context;
   private final TaggedInstances instances;
   private final ThreadFactory threads;
   private final ThreadPoolExecutor listeners;
 
   private volatile @Nullable JobRunner runner;
-  private volatile @Nullable Availability availability;
   private volatile @Nullable SoleInstance sole;
   private volatile @Nullable BiConsumer<String, Instant> cronJobs;
   private volatile boolean wanted;
@@ -94,21 +92,22 @@ public final class NodeCoordinator extends MemberlistCoordinator
    *
    * @param memberlist the node; looked up when it is needed
    * @param tags the node's tags, in which the start time is corrected if this host's clock is
-   *     behind; null if the node does not use them
-   * @param publisher is notified when this instance gains or loses the coordinator role
+   *     behind
+   * @param context is notified when this instance gains or loses the coordinator role
    */
   NodeCoordinator(
       Supplier<Memberlist> memberlist,
       MemberlistCoordinatorProperties properties,
-      @Nullable AnnouncedTags tags,
-      ApplicationEventPublisher publisher) {
+      AnnouncedTags tags,
+      InstanceState state,
+      ConfigurableApplicationContext context) {
     this.memberlist = memberlist;
     this.properties = properties;
     this.tags = tags;
-    this.publisher = publisher;
-    this.instances = new TaggedInstances(this::correctStart, () -> availability().isAnnounced());
-    this.wanted = !(publisher instanceof ApplicationContext);
-    this.threads = ApplicationThreads.of(publisher).numbered("memberlist-coordinator-");
+    this.state = state;
+    this.context = context;
+    this.instances = new TaggedInstances(this::correctStart, state::isAnnounced);
+    this.threads = ApplicationThreads.of(context).numbered("memberlist-coordinator-");
     this.listeners =
         new ThreadPoolExecutor(
             0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads, new DiscardPolicy());
@@ -117,8 +116,8 @@ public final class NodeCoordinator extends MemberlistCoordinator
   /** Enters the election before the node starts, if the coordinator events have a listener. */
   @Override
   public void afterSingletonsInstantiated() {
-    if (Listeners.exist(publisher, CoordinatorGrantedEvent.class)
-        || Listeners.exist(publisher, CoordinatorRevokedEvent.class)) {
+    if (Listeners.exist(context, CoordinatorGrantedEvent.class)
+        || Listeners.exist(context, CoordinatorRevokedEvent.class)) {
       election();
     }
   }
@@ -184,21 +183,6 @@ public final class NodeCoordinator extends MemberlistCoordinator
         : Optional.empty();
   }
 
-  private @Nullable ConfigurableApplicationContext context() {
-    return publisher instanceof ConfigurableApplicationContext context && context.isActive()
-        ? context
-        : null;
-  }
-
-  private Availability availability() {
-    var known = availability;
-    if (known == null) {
-      known = new Availability(context());
-      availability = known;
-    }
-    return known;
-  }
-
   private Optional<String> oldest() {
     return instances.oldest(
         memberlist.get(), properties.getSettleTime(), properties.getMinMembers());
@@ -237,13 +221,8 @@ public final class NodeCoordinator extends MemberlistCoordinator
    */
   Optional<JobRunner> runner() {
     if (runner == null) {
-      var context = context();
-      var board =
-          context == null || TestMode.isOn(context.getEnvironment())
-              ? null
-              : context.getBeanProvider(JoinBoard.class).getIfUnique();
-      var created = enter(memberlist.get(), availability(), board, context);
-      if (created != null && context != null) {
+      var created = enter(memberlist.get());
+      if (created != null) {
         JobsStatus.register(context.getBeanFactory(), memberlist.get(), created);
         created.registerMeters();
       }
@@ -255,16 +234,12 @@ public final class NodeCoordinator extends MemberlistCoordinator
    * Enters the election and returns the new runner. Returns null if this instance has already
    * entered, this bean is closed, or the node is a mock.
    */
-  private synchronized @Nullable JobRunner enter(
-      Memberlist node,
-      Availability readiness,
-      @Nullable JoinBoard board,
-      @Nullable ConfigurableApplicationContext context) {
+  private synchronized @Nullable JobRunner enter(Memberlist node) {
     wanted = true;
     if (runner != null || closed || MockedNodes.isMock(node)) {
       return null;
     }
-    sole = context == null ? null : SoleInstance.in(context.getEnvironment());
+    sole = SoleInstance.in(context.getEnvironment());
     var builder =
         Coordinator.builder(node)
             .settleTime(sole != null ? Duration.ZERO : properties.getSettleTime())
@@ -272,14 +247,14 @@ public final class NodeCoordinator extends MemberlistCoordinator
             .handOverTimeout(properties.getHandOverTimeout())
             .maxLateness(properties.getMaxLateness())
             .roster(instances)
-            .ready(readiness::isReady)
+            .ready(state::isReady)
             .clock(InstantSource.system())
             .listener(listeners, this::publish)
             .missed(task -> threads.newThread(task).start(), this::makeUp);
-    if (board != null) {
-      builder.joinWait(properties.getJoinWait(), board::isSearching);
+    if (!TestMode.isOn(context.getEnvironment())) {
+      builder.joinWait(properties.getJoinWait(), state::isSearching);
     }
-    var entered = Elections.enter(builder, publisher);
+    var entered = Elections.enter(builder, context);
     runner = new JobRunner(node, entered, this::isAlone, context);
     return runner;
   }
@@ -338,7 +313,7 @@ public final class NodeCoordinator extends MemberlistCoordinator
     }
     var event = held ? new CoordinatorGrantedEvent(this) : new CoordinatorRevokedEvent(this);
     try {
-      publisher.publishEvent(event);
+      context.publishEvent(event);
     } catch (RuntimeException e) {
       log.error("A listener of {} failed", event.getClass().getSimpleName(), e);
     }
@@ -349,7 +324,7 @@ public final class NodeCoordinator extends MemberlistCoordinator
    * instance by that tag alone.
    */
   private void correctStart(long start) {
-    if (tags == null || !tags.announce(ServiceTags.SINCE, Long.toString(start))) {
+    if (!tags.announce(ServiceTags.SINCE, Long.toString(start))) {
       return;
     }
     Runnable update =

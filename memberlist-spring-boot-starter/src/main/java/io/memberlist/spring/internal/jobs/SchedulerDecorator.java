@@ -14,10 +14,10 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
  */
 final class SchedulerDecorator implements TaskDecorator {
 
-  private final @Nullable BeanFactory beans;
+  private final BeanFactory beans;
   private volatile @Nullable TaskDecorator found;
 
-  SchedulerDecorator(@Nullable BeanFactory beans) {
+  SchedulerDecorator(BeanFactory beans) {
     this.beans = beans;
   }
 
@@ -47,21 +47,19 @@ final class SchedulerDecorator implements TaskDecorator {
    */
   private TaskDecorator find() {
     var given = new AtomicReference<TaskDecorator>(task -> task);
-    if (beans != null) {
-      beans
-          .getBeanProvider(ThreadPoolTaskSchedulerBuilder.class)
-          .ifUnique(
-              builder ->
-                  builder.configure(
-                      new ThreadPoolTaskScheduler() {
-                        private static final long serialVersionUID = 1L;
+    beans
+        .getBeanProvider(ThreadPoolTaskSchedulerBuilder.class)
+        .ifUnique(
+            builder ->
+                builder.configure(
+                    new ThreadPoolTaskScheduler() {
+                      private static final long serialVersionUID = 1L;
 
-                        @Override
-                        public void setTaskDecorator(TaskDecorator decorator) {
-                          given.set(decorator);
-                        }
-                      }));
-    }
+                      @Override
+                      public void setTaskDecorator(TaskDecorator decorator) {
+                        given.set(decorator);
+                      }
+                    }));
     return Objects.requireNonNull(given.get());
   }
 }

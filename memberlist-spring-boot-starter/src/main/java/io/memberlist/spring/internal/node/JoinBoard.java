@@ -7,6 +7,7 @@ import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.internal.status.NodeStart;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -16,6 +17,7 @@ import java.util.function.UnaryOperator;
  */
 public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeStart {
 
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile JoinStatus status = JoinStatus.initial(List.of());
   private volatile boolean alone;
   private volatile Supplier<List<Problem>> problems = List::of;
@@ -67,14 +69,38 @@ public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeS
   }
 
   /** Applies a change to the status atomically. */
-  synchronized void update(UnaryOperator<JoinStatus> change) {
-    status = change.apply(status);
-    alone = false;
+  void update(UnaryOperator<JoinStatus> change) {
+    synchronized (this) {
+      status = change.apply(status);
+      alone = false;
+    }
+    changed();
   }
 
   /** Records that no retry follows. Unlike {@link #update}, this keeps {@link #isAlone}. */
-  synchronized void joinCancelled() {
-    status = status.withoutRetry();
+  void joinCancelled() {
+    synchronized (this) {
+      status = status.withoutRetry();
+    }
+    changed();
+  }
+
+  /** Adds a listener for changes of {@link #status} and {@link #isAlone}. */
+  void onChange(Runnable listener) {
+    listeners.add(listener);
+  }
+
+  private void changed() {
+    for (var listener : listeners) {
+      listener.run();
+    }
+  }
+
+  /**
+   * Returns whether an attempt has joined the cluster, or found this node to be its first member.
+   */
+  public boolean isSettled() {
+    return status.joined() || alone;
   }
 
   /** Sets the source of {@link #problems} for the current join. */
@@ -100,6 +126,7 @@ public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeS
   /** Records that the latest join attempt found this node to be the cluster's first member. */
   void foundAlone() {
     alone = true;
+    changed();
   }
 
   /** Returns whether the latest join attempt found this node to be the cluster's first member. */

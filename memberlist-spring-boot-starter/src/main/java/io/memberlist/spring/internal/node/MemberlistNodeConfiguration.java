@@ -120,6 +120,14 @@ public final class MemberlistNodeConfiguration {
   }
 
   @Bean
+  InstanceState memberlistInstanceState(
+      ApplicationContext context,
+      JoinBoard board,
+      ObjectProvider<ServiceAnnouncement> announcement) {
+    return new InstanceState(context, board, announcement.getIfUnique());
+  }
+
+  @Bean
   @ConditionalOnMissingBean
   Config memberlistNodeConfigOfStarter(
       MemberlistProperties properties,

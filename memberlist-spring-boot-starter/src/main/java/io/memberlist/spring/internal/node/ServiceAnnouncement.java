@@ -9,7 +9,9 @@ import io.memberlist.spring.internal.ApplicationThreads;
 import io.memberlist.spring.internal.ServiceTags;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,6 +51,7 @@ public final class ServiceAnnouncement
   private final CallAddress address;
   private final NeverReady neverReady = new NeverReady();
   private final ReadinessRetry retry = new ReadinessRetry();
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile MemberlistDiscoveryProperties properties;
   private volatile Supplier<@Nullable String> alias = () -> null;
   private volatile @Nullable ReadinessGroup group;
@@ -153,6 +156,7 @@ public final class ServiceAnnouncement
       changed |= setTags(local);
     }
     startChecks();
+    tellListeners();
     if (changed) {
       memberlist.ifUnique(ServiceAnnouncement::broadcast);
     }
@@ -295,7 +299,19 @@ public final class ServiceAnnouncement
         : environment.getProperty("spring.cloud.loadbalancer.zone");
   }
 
+  /** Adds a listener that runs whenever {@link #isUp} may have changed. */
+  void onChange(Runnable listener) {
+    listeners.add(listener);
+  }
+
+  private void tellListeners() {
+    for (var listener : listeners) {
+      listener.run();
+    }
+  }
+
   private void update() {
+    tellListeners();
     if (setTags()) {
       memberlist.ifUnique(ServiceAnnouncement::broadcast);
     }

@@ -61,7 +61,7 @@ final class UnfinishedJoin {
     var limit = timeout.isZero() ? LONGEST : timeout;
     long start = System.nanoTime();
     join.attemptEndsWithin(limit);
-    if (!board.status().joined() && !board.isAlone() && node.numMembers() <= 1) {
+    if (!board.isSettled() && node.numMembers() <= 1) {
       features.forEach(FeatureStatus::neverJoined);
       log.warn(
           "This instance stops without having joined the cluster, so its {} cluster events and"

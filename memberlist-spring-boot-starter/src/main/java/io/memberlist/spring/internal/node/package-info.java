@@ -5,7 +5,8 @@
  * {@code JoinBoard}. {@code Exposure} keeps a node without a key on its machine. {@code
  * DelegateBeans} combines the application's delegates, and {@code MemberlistEventPublisher}
  * publishes the node's events. {@code ServiceAnnouncement} announces the application in the {@code
- * AnnouncedTags}, without Spring Cloud.
+ * AnnouncedTags}, without Spring Cloud. {@code InstanceState} tells jobs and ownership whether the
+ * instance is ready and has joined.
  *
  * <p>{@code UnfinishedJoin} lets a short-lived application finish its join before it leaves. When
  * the context closes, {@code LastLifecycle} ends the calls to the application, and {@code

@@ -3,6 +3,10 @@ package io.memberlist.spring.internal.ownership;
 import io.memberlist.Memberlist;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.ApplicationInstances;
+import io.memberlist.spring.internal.node.InstanceState;
+import io.memberlist.spring.internal.node.MemberlistDiscoveryProperties;
+import io.memberlist.spring.internal.node.Seeds;
 import io.memberlist.spring.internal.ui.ShardTable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -59,13 +63,22 @@ public final class MemberlistOwnershipAutoConfiguration {
 
   @Bean(NodeOwnership.BEAN_NAME)
   NodeOwnership memberlistNodeOwnership(
-      Memberlist memberlist, ConfigurableApplicationContext context) {
+      Memberlist memberlist,
+      MemberlistDiscoveryProperties discovery,
+      InstanceState state,
+      ConfigurableApplicationContext context) {
     var properties =
         Binder.get(context.getEnvironment())
             .bindOrCreate("memberlist.ownership", MemberlistOwnershipProperties.class);
     properties.check();
     return new NodeOwnership(
-        memberlist, properties.getTakeoverDelay(), properties.getMinMembers(), context);
+        memberlist,
+        properties.getTakeoverDelay(),
+        properties.getMinMembers(),
+        ApplicationInstances.nameIn(context.getEnvironment(), discovery.getServiceId()),
+        state,
+        () -> context.getBean(Seeds.class).any(),
+        context);
   }
 
   @Bean(destroyMethod = "")

@@ -14,10 +14,11 @@ import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.SoleInstance;
 import io.memberlist.spring.internal.config.MockedNodes;
-import io.memberlist.spring.internal.node.MemberlistDiscoveryProperties;
+import io.memberlist.spring.internal.node.InstanceState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -33,6 +34,8 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
 
   private final Memberlist node;
   private final ConfigurableApplicationContext context;
+  private final InstanceState state;
+  private final BooleanSupplier hasSeeds;
   private final String application;
   private final Duration takeoverDelay;
   private final @Nullable SoleInstance sole;
@@ -45,14 +48,16 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
       Memberlist memberlist,
       Duration takeoverDelay,
       int minMembers,
+      String application,
+      InstanceState state,
+      BooleanSupplier hasSeeds,
       ConfigurableApplicationContext context) {
     node = MockedNodes.orStandIn(memberlist);
     this.context = context;
     this.takeoverDelay = takeoverDelay;
-    application =
-        ApplicationInstances.nameIn(
-            context.getEnvironment(),
-            context.getBean(MemberlistDiscoveryProperties.class).getServiceId());
+    this.application = application;
+    this.state = state;
+    this.hasSeeds = hasSeeds;
     sole = node == memberlist ? SoleInstance.in(context.getEnvironment()) : null;
     ownership =
         builderFor(node)
@@ -98,7 +103,10 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
   synchronized Ownership takePart() {
     var following = readiness;
     if (following == null) {
-      following = Readiness.follow(node, ownership, context, sole != null);
+      following =
+          new Readiness(node, ownership, state, hasSeeds.getAsBoolean(), sole != null, context);
+      context.addApplicationListener(following);
+      following.follow();
       readiness = following;
       if (ClassUtils.isPresent(
           "io.micrometer.core.instrument.MeterRegistry", getClass().getClassLoader())) {

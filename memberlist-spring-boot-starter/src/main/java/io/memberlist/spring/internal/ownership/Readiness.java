@@ -7,47 +7,34 @@ import io.memberlist.channel.NodeWatcher;
 import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.spring.event.MemberlistFailedEvent;
 import io.memberlist.spring.internal.OwnListener;
-import io.memberlist.spring.internal.node.JoinBoard;
-import io.memberlist.spring.internal.node.Seeds;
-import io.memberlist.spring.internal.node.ServiceAnnouncement;
+import io.memberlist.spring.internal.node.InstanceState;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
-import org.springframework.boot.ApplicationArguments;
-import org.springframework.boot.availability.ApplicationAvailability;
-import org.springframework.boot.availability.AvailabilityChangeEvent;
-import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.SmartApplicationListener;
 
 /**
- * Marks the instance as ready to own keys while it has joined, accepts traffic, is in service and
- * is not shutting down. The join status and the service announcement have no listeners, so they are
- * polled on the node's clock.
+ * Lets the instance own keys while it has joined, is ready and is not shutting down. Keys are given
+ * up on the thread that reports the change, and taken on the node's clock.
  */
 final class Readiness implements SmartApplicationListener, OwnListener, NodeWatcher {
-
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+  /**
+   * How long a new member does not count as a join. The attempt that found it may be about to fail,
+   * for example because too few seeds have answered.
+   */
+  private static final Duration END_OF_ATTEMPT = Duration.ofMillis(200);
 
   private final Memberlist node;
   private final ManagedOwnership ownership;
+  private final InstanceState state;
   private final ApplicationContext context;
   private final Channel timers;
-  private final JoinBoard board;
   private final boolean hasSeeds;
-  private final @Nullable ServiceAnnouncement announcement;
-
-  private final @Nullable ApplicationAvailability availability;
-  private final ReadinessState initial;
-
-  /** The readiness from the latest availability event, or null before the first. */
-  private @Nullable ReadinessState heard;
 
   /**
-   * Whether the instance may own keys although {@link #announcement} is not up yet. True for an
-   * instance that starts alone, as in a test, until the announcement is first up.
+   * Whether the instance may own keys although it is not ready yet. True for an instance that
+   * starts alone, as in a test, until it is first ready.
    */
   private boolean early;
 
@@ -55,44 +42,30 @@ final class Readiness implements SmartApplicationListener, OwnListener, NodeWatc
   private boolean joined;
   private boolean declared;
 
-  private Readiness(
-      Memberlist node, ManagedOwnership ownership, ApplicationContext context, boolean alone) {
-    early = alone;
+  Readiness(
+      Memberlist node,
+      ManagedOwnership ownership,
+      InstanceState state,
+      boolean hasSeeds,
+      boolean alone,
+      ApplicationContext context) {
     this.node = node;
     this.ownership = ownership;
+    this.state = state;
+    this.hasSeeds = hasSeeds;
     this.context = context;
-    board = context.getBean(JoinBoard.class);
-    hasSeeds = context.getBean(Seeds.class).any();
-    // Only SpringApplication reports readiness, so any other context starts out as ready.
-    boolean reported = context.getBeanNamesForType(ApplicationArguments.class).length > 0;
-    announcement =
-        reported ? context.getBeanProvider(ServiceAnnouncement.class).getIfUnique() : null;
-    initial =
-        reported && !alone ? ReadinessState.REFUSING_TRAFFIC : ReadinessState.ACCEPTING_TRAFFIC;
-    availability = context.getBeanProvider(ApplicationAvailability.class).getIfUnique();
+    early = alone;
     timers = node.channel("memberlist.ownership.readiness", ChannelHandler.NONE);
   }
 
-  /**
-   * Starts tracking readiness. An instance that starts {@code alone} is assumed ready until it
-   * reports otherwise.
-   */
-  static Readiness follow(
-      Memberlist node,
-      ManagedOwnership ownership,
-      ConfigurableApplicationContext context,
-      boolean alone) {
-    var readiness = new Readiness(node, ownership, context, alone);
-    context.addApplicationListener(readiness);
-    readiness.timers.watch(readiness);
-    return readiness;
+  void follow() {
+    state.onChange(this::changed);
+    timers.watch(this);
   }
 
   @Override
   public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
-    return type == ContextClosedEvent.class
-        || type == MemberlistFailedEvent.class
-        || AvailabilityChangeEvent.class.isAssignableFrom(type);
+    return type == ContextClosedEvent.class || type == MemberlistFailedEvent.class;
   }
 
   /**
@@ -105,74 +78,51 @@ final class Readiness implements SmartApplicationListener, OwnListener, NodeWatc
 
   @Override
   public void onApplicationEvent(ApplicationEvent event) {
-    if (!(event instanceof MemberlistFailedEvent)) {
-      follow(event);
-    } else if (!timers.isRunning()) {
+    if (event instanceof MemberlistFailedEvent && !timers.isRunning()) {
       // This may call the application's listeners, so it must run without the lock.
       ownership.setReady(false);
-    }
-  }
-
-  private synchronized void follow(ApplicationEvent event) {
-    if (event.getSource() instanceof ApplicationContext source && source != context) {
-      return;
-    }
-    if (event instanceof AvailabilityChangeEvent<?> change) {
-      if (change.getState() instanceof ReadinessState state) {
-        heard = state;
+      timers.execute(this::check); // The node may have been restarted meanwhile.
+    } else if (event instanceof ContextClosedEvent && event.getSource() == context) {
+      synchronized (this) {
+        closing = true;
+        declare(false);
       }
-    } else {
-      closing = true;
-    }
-    if (closing || !isAccepting()) {
-      declare(false);
     }
   }
 
-  /**
-   * Returns whether the application accepts traffic. Reads the current state until an event
-   * arrives, since this listener may have missed one.
-   */
-  private boolean isAccepting() {
-    var state = heard;
-    if (state == null) {
-      state = availability == null ? initial : availability.getState(ReadinessState.class, initial);
+  private void changed() {
+    synchronized (this) {
+      if (!isWilling()) {
+        declare(false);
+      }
     }
-    return state == ReadinessState.ACCEPTING_TRAFFIC;
+    timers.execute(this::check);
   }
 
   @Override
-  public void started() {
-    synchronized (this) {
-      joined = false;
-      declared = false;
-    }
-    poll();
+  public synchronized void started() {
+    joined = false;
+    declared = false;
+    check();
   }
 
-  private void poll() {
-    timers.schedule(POLL_INTERVAL, this::poll);
-    synchronized (this) {
-      joined |= hasJoined();
-      declare(joined && isWilling());
+  @Override
+  public synchronized void membersChanged() {
+    if (!joined) {
+      timers.schedule(END_OF_ATTEMPT, this::check);
     }
+  }
+
+  private synchronized void check() {
+    joined = joined || !hasSeeds || state.hasJoined(node);
+    declare(joined && isWilling());
   }
 
   /** Returns whether the instance is ready to own keys, ignoring whether it has joined. */
   synchronized boolean isWilling() {
-    boolean up = announcement == null || announcement.isUp();
-    early &= !up;
-    return (up || early) && isAccepting() && !closing;
-  }
-
-  /**
-   * Returns whether the node has joined or has nobody to join. Knowing another member, as after a
-   * manual join, also counts unless an automatic join attempt is scheduled.
-   */
-  private boolean hasJoined() {
-    var join = board.status();
-    boolean byHand = join.nextAttempt() == null && node.numMembers() > 1;
-    return !hasSeeds || join.joined() || board.isAlone() || byHand;
+    boolean ready = state.isReady();
+    early &= !ready;
+    return (ready || (early && !state.isRefusing())) && !closing;
   }
 
   private void declare(boolean ready) {

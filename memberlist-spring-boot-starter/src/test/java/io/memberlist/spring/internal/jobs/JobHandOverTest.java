@@ -8,6 +8,8 @@ import io.memberlist.cluster.Coordinator;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.RunOnCoordinator;
 import io.memberlist.spring.internal.ServiceTags;
+import io.memberlist.spring.internal.node.AnnouncedTags;
+import io.memberlist.spring.internal.node.InstanceState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -22,6 +24,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -182,11 +185,18 @@ class JobHandOverTest {
             });
   }
 
-  private static NodeCoordinator another(Memberlist node, int minMembers) {
+  private static NodeCoordinator another(ApplicationContext context, int minMembers) {
     var properties = new MemberlistCoordinatorProperties();
     properties.setSettleTime(Duration.ZERO);
     properties.setMinMembers(minMembers);
-    return new NodeCoordinator(() -> node, properties, null, event -> {});
+    var own = new GenericApplicationContext(context);
+    own.refresh();
+    return new NodeCoordinator(
+        () -> context.getBean(Memberlist.class),
+        properties,
+        context.getBean(AnnouncedTags.class),
+        context.getBean(InstanceState.class),
+        own);
   }
 
   @Test
@@ -194,9 +204,8 @@ class JobHandOverTest {
     runner.run(
         context -> {
           var bean = acting(context);
-          var node = context.getBean(Memberlist.class);
-          try (var like = another(node, 1);
-              var strict = another(node, 2)) {
+          try (var like = another(context, 1);
+              var strict = another(context, 2)) {
             await().atMost(LONG).until(like::isCoordinator);
             assertThat(strict.isCoordinator()).isFalse();
           }

@@ -12,8 +12,9 @@ import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.cluster.RunOnCoordinator;
 import io.memberlist.spring.event.EventOrigin;
 import io.memberlist.spring.event.MemberlistFailedEvent;
-import io.memberlist.spring.event.MemberlistStoppedEvent;
 import io.memberlist.spring.event.MessageReceivedEvent;
+import io.memberlist.spring.internal.node.AnnouncedTags;
+import io.memberlist.spring.internal.node.InstanceState;
 import io.memberlist.spring.internal.node.MemberlistEventPublisher;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -259,25 +260,31 @@ class RunOnCoordinatorTest {
 
   @Test
   void aMessageIsNoReasonToLookAtMembers() {
-    var looks = new AtomicInteger();
-    var node = Memberlist.of(Config.local().name("a").build());
-    try (var coordinator =
-        new NodeCoordinator(
-            () -> {
-              looks.incrementAndGet();
-              return node;
-            },
-            new MemberlistCoordinatorProperties(),
-            null,
-            event -> {})) {
-      var origin = new EventOrigin(node, 1, Instant.EPOCH);
+    new ApplicationContextRunner()
+        .withConfiguration(AutoConfigurations.of(MemberlistAutoConfiguration.class))
+        .withPropertyValues("memberlist.auto-startup=false")
+        .run(
+            context -> {
+              var looks = new AtomicInteger();
+              var node = Memberlist.of(Config.local().name("a").build());
+              try (var coordinator =
+                  new NodeCoordinator(
+                      () -> {
+                        looks.incrementAndGet();
+                        return node;
+                      },
+                      new MemberlistCoordinatorProperties(),
+                      context.getBean(AnnouncedTags.class),
+                      context.getBean(InstanceState.class),
+                      context.getSourceApplicationContext())) {
+                coordinator.election();
+                assertThat(looks.getAndSet(0)).isPositive();
+                var origin = new EventOrigin(node, 1, Instant.EPOCH);
 
-      coordinator.onApplicationEvent(new MessageReceivedEvent(origin, new byte[] {1}));
-      assertThat(looks).hasValue(0);
-
-      coordinator.onApplicationEvent(new MemberlistStoppedEvent(origin));
-      assertThat(looks).hasPositiveValue();
-    }
+                coordinator.onApplicationEvent(new MessageReceivedEvent(origin, new byte[] {1}));
+                assertThat(looks).hasValue(0);
+              }
+            });
   }
 
   @Test
