@@ -48,7 +48,7 @@ final class SecuredResponse implements ServerResponse {
   }
 
   /** Spring 6 requires this method, which Spring 7 has removed. */
-  int rawStatusCode() {
+  public int rawStatusCode() {
     return statusCode().value();
   }
 
