@@ -4,6 +4,7 @@ import io.memberlist.spring.internal.EveryInstance;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -18,7 +19,9 @@ import org.springframework.scheduling.support.ScheduledTaskObservationContext;
  * needs no proxy. Spring Boot adds this bean to the application's registry, if there is one.
  */
 final class ScheduledRuns
-    implements ObservationHandler<ScheduledTaskObservationContext>, SchedulingConfigurer {
+    implements ObservationHandler<ScheduledTaskObservationContext>,
+        SchedulingConfigurer,
+        AopInfrastructureBean {
 
   private static final String SHEDLOCK = "net.javacrumbs.shedlock.spring.annotation.SchedulerLock";
 
