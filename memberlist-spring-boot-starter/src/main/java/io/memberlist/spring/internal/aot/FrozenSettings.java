@@ -68,7 +68,7 @@ public final class FrozenSettings {
    * Warns if a property is set at run time to a value other than its build-time one, unless the new
    * value still takes effect.
    */
-  static void check(Environment environment, String name, String built) {
+  public static void check(Environment environment, String name, String built) {
     var given = value(environment, name, built);
     boolean heeded = name.equals(WEBSOCKET) && given.equals("false");
     if (!given.equals(built) && !heeded) {

@@ -50,7 +50,7 @@ public final class ClusterEventTypes {
    *
    * @throws IllegalArgumentException if one of them does not exist
    */
-  static ClusterEventTypes named(@Nullable ClassLoader classLoader, String... classNames) {
+  public static ClusterEventTypes named(@Nullable ClassLoader classLoader, String... classNames) {
     return new ClusterEventTypes(
         Arrays.stream(classNames)
             .<Class<?>>map(name -> ClassUtils.resolveClassName(name, classLoader))
