@@ -40,7 +40,7 @@ public final class MemberlistCoordinatorAutoConfiguration {
    * Creates the coordinator eagerly, because an application may only listen to its events and never
    * inject it.
    */
-  @Bean
+  @Bean(NodeCoordinator.BEAN_NAME)
   @Lazy(false)
   @ConditionalOnMissingBean(MemberlistCoordinator.class)
   NodeCoordinator memberlistCoordinator(

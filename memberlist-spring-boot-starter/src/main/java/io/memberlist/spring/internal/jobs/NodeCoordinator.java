@@ -61,6 +61,8 @@ public final class NodeCoordinator extends MemberlistCoordinator
         AutoCloseable,
         AopInfrastructureBean {
 
+  static final String BEAN_NAME = "memberlistCoordinator";
+
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.coordinator");
 
   private static final Duration BRIEFLY = Duration.ofSeconds(1);
@@ -113,13 +115,23 @@ public final class NodeCoordinator extends MemberlistCoordinator
             0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads, new DiscardPolicy());
   }
 
-  /** Enters the election before the node starts, if the coordinator events have a listener. */
+  /**
+   * Enters the election before the node starts, if the application injects this bean or listens for
+   * its events. An instance that entered at its first call might find nobody left who knows of
+   * earlier runs.
+   */
   @Override
   public void afterSingletonsInstantiated() {
-    if (Listeners.exist(context, CoordinatorGrantedEvent.class)
+    if (isInjected()
+        || Listeners.exist(context, CoordinatorGrantedEvent.class)
         || Listeners.exist(context, CoordinatorRevokedEvent.class)) {
       election();
     }
+  }
+
+  /** The starter's own beans do not count, because they look this one up through a provider. */
+  private boolean isInjected() {
+    return context.getBeanFactory().getDependentBeans(BEAN_NAME).length > 0;
   }
 
   @Override

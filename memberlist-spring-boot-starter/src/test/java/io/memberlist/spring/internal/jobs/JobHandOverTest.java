@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.memberlist.Memberlist;
 import io.memberlist.cluster.Coordinator;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.cluster.RunOnCoordinator;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.node.AnnouncedTags;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -114,6 +116,35 @@ class JobHandOverTest {
         });
 
     assertThat(ran).containsExactlyInAnyOrder("plain", "reactive", "async");
+  }
+
+  record Exports(MemberlistCoordinator coordinator) {}
+
+  @Test
+  void aFirstCallAfterTheOthersHaveStoppedDoesNotRepeatTheirRun() {
+    var due = Instant.now();
+    var instance = runner.withBean(Exports.class);
+    instance
+        .withPropertyValues("memberlist.name=old")
+        .run(
+            old -> {
+              acting(old).runOnce("export", due, () -> ran.add("old"));
+              await().atMost(LONG).until(() -> ran.contains("old"));
+              instance
+                  .withPropertyValues("memberlist.name=new", seeds(old))
+                  .run(
+                      context -> {
+                        var late = context.getBean(Exports.class).coordinator();
+                        await().atMost(LONG).until(() -> late.peek().equals(Optional.of("old")));
+                        old.close();
+
+                        acting(context).runOnce("export", due, () -> ran.add("again"));
+                        late.runOnce("export", due.plusMillis(1), () -> ran.add("next"));
+
+                        await().atMost(LONG).until(() -> ran.contains("next"));
+                      });
+            });
+    assertThat(ran).containsExactly("old", "next");
   }
 
   class EverySecond {
