@@ -54,7 +54,7 @@ public final class InstanceState
   /** Follows the readiness of this context, ignoring events propagated from child contexts. */
   @Override
   public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
-    if (event.getSource() instanceof ApplicationContext source && source != context) {
+    if (event.getSource() instanceof ApplicationContext source && isDescendant(source)) {
       return;
     }
     boolean accepts = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
@@ -63,6 +63,12 @@ public final class InstanceState
     for (var listener : listeners) {
       listener.run();
     }
+  }
+
+  /** Goes by the parents, because a source may also be a proxy of this context. */
+  private boolean isDescendant(ApplicationContext source) {
+    var parent = source.getParent();
+    return parent != null && (parent == context || isDescendant(parent));
   }
 
   /** Returns whether the application accepts traffic and is in service. */
