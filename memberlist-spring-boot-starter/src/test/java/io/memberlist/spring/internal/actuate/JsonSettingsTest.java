@@ -252,10 +252,11 @@ class JsonSettingsTest {
     };
   }
 
-  /** Hides times, ports, the words of a failed join and all events but the oldest. */
+  /** Hides times, ports, lives, the words of a failed join and all events but the oldest. */
   private static String withoutWhatVaries(String json) {
     return json.replaceAll(
-            "(\"base64\":|\"failures\":\\{\"[^\"]*\":)\"(\\\\.|[^\"\\\\])*\"", "$1\"\"")
+            "(\"base64\":|\"boot.life\":|\"failures\":\\{\"[^\"]*\":)\"(\\\\.|[^\"\\\\])*\"",
+            "$1\"\"")
         .replaceAll("\\{\"sequence\".*(?=\\{\"sequence\")", "")
         .replaceAll("\\d[\\d.]*", "0");
   }

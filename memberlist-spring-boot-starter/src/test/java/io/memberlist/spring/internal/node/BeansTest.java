@@ -78,7 +78,7 @@ class BeansTest {
     try (var application = TestApplication.start()) {
       var beans = application.context().getBeanFactory();
       assertThat(beans.getBeanDefinitionNames())
-          .filteredOn(name -> name.startsWith("memberlist"))
+          .filteredOn(BeansTest::isCounted)
           .filteredOn(
               name -> beans.containsSingleton(name) || !beans.getBeanDefinition(name).isLazyInit())
           .as("36 with Spring Cloud and every endpoint")
@@ -93,13 +93,18 @@ class BeansTest {
             "management.endpoints.web.exposure.include=health",
             "spring.cloud.discovery.enabled=false")) {
       assertThat(application.context().getBeanFactory().getSingletonNames())
-          .filteredOn(name -> name.startsWith("memberlist"))
+          .filteredOn(BeansTest::isCounted)
           .doesNotContain(
               "memberlistClusterEventTypes",
               "memberlistJacksonClusterEventCodec",
               "memberlistSanitizerOfStarter")
           .hasSizeLessThanOrEqualTo(30);
     }
+  }
+
+  /** Spring Boot 3.5 needs one more bean, which hands the health checks to its adapter. */
+  private static boolean isCounted(String name) {
+    return name.startsWith("memberlist") && !name.equals("memberlistHealthChecks");
   }
 
   @Test
