@@ -10,14 +10,17 @@ import io.memberlist.spring.internal.cache.CacheEvictions;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.transaction.TransactionDefinition;
@@ -93,6 +96,60 @@ class CopiesTest {
     assertThat(keys)
         .filteredOn(key -> b.cache("users").get(key) != null)
         .containsExactly("once", "absent");
+  }
+
+  /** An event loop misses for each request that arrives during a load, and then puts for each. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void overlappingFillsOfOneKeyStayLocal(boolean putsOnAnotherThread) {
+    start(Kind.CAFFEINE);
+    var all = List.of(a, b, shop.start());
+    all.forEach(each -> each.user("first"));
+    shop.loads.set(0);
+
+    for (int i = 0; i < 30; i++) {
+      var users = all.get(i % 3).cache("users");
+      Runnable fill = () -> users.put("ann", shop.load("ann"));
+      Stream.of(users.get("ann"), users.get("ann"))
+          .filter(Objects::isNull)
+          .forEach(
+              miss -> (putsOnAnotherThread ? (Runnable) () -> onAnotherThread(fill) : fill).run());
+      shop.settle();
+    }
+
+    assertThat(shop.loads).hasValue(6);
+  }
+
+  /** Reads a user and puts it back, as Spring Security does. */
+  private static void logIn(Instance instance, Runnable meanwhile) {
+    var user = instance.user("ann");
+    meanwhile.run();
+    instance.cache("users").put("ann", user);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anObjectThatWasEvictedSinceItsHitIsNotPutBack(Kind kind) {
+    start(kind);
+    logIn(b, () -> {});
+    logIn(b, () -> {});
+
+    logIn(b, () -> change("users", "bob"));
+    assertThat(b.cache("users").get("ann")).as("after another key's eviction").isNotNull();
+    logIn(b, () -> b.cache("users").evict("ann"));
+    assertThat(b.cache("users").get("ann")).as("after its own eviction").isNotNull();
+
+    logIn(b, () -> change("users", "ann"));
+    assertThat(b.user("ann")).isEqualTo("new");
+
+    logIn(
+        b,
+        () -> {
+          shop.database.put("ann", "newer");
+          a.cache("users").clear();
+          shop.settle();
+        });
+    assertThat(b.user("ann")).isEqualTo("newer");
   }
 
   @ParameterizedTest
@@ -271,6 +328,36 @@ class CopiesTest {
     shop.settle();
     assertThat(c.cleared).containsExactly("prices NOT_OPEN", "users NOT_OPEN");
     assertThat(b.cleared).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void soAreThoseOfACacheThatIsFilledByHand(Kind kind) {
+    start(kind);
+    var c =
+        shop.start(
+            early -> {
+              early.cache("users").put("ann", "old");
+              change("users", "ann");
+            });
+
+    c.user("bob");
+    shop.settle();
+
+    assertThat(c.cache("users").get("bob")).as("the fill that shows it").isNotNull();
+    assertThat(c.user("ann")).isEqualTo("new");
+    assertThat(c.cleared).containsExactly("users NOT_OPEN");
+  }
+
+  @Test
+  void theFirstFillLosesNoPutSinceTheStart() {
+    start(Kind.CAFFEINE);
+    var c = shop.start(early -> early.cache("users").put("ann", "old"));
+    c.cache("users").put("eve", "only here");
+
+    c.user("bob");
+
+    assertThat(c.user("eve")).isEqualTo("only here");
   }
 
   @ParameterizedTest

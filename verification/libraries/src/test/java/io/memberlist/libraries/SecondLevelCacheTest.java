@@ -12,6 +12,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 import java.io.Serializable;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,6 +46,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.jcache.JCacheCacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
@@ -145,6 +147,34 @@ class SecondLevelCacheTest {
           .doesNotContain("Remove memberlist");
       assertThat(UnsharedCaches.in(alone.context().getBeanFactory()))
           .containsExactly("Hibernate's second-level cache of 'entityManagerFactory'");
+    }
+  }
+
+  @Test
+  void anInstanceThatHasLeftReadsTheDatabase() {
+    var url = newDatabase();
+    try (var a = start("a", url, CAFFEINE);
+        var b = start("b", url, CAFFEINE, "memberlist.join.seeds=" + a.seed())) {
+      await().until(() -> b.memberlist().numMembers() == 2);
+      var factory = TwoInstances.factoryOf(b);
+      var database = new JdbcTemplate(new DriverManagerDataSource(url));
+      database.update("insert into Product (id, sku, price) values (1, 'tea', 10)");
+      List<Function<Session, Integer>> reads =
+          List.of(
+              session -> session.find(Product.class, 1L).price,
+              session ->
+                  session
+                      .createSelectionQuery("select price from Product", Integer.class)
+                      .setCacheable(true)
+                      .getSingleResult());
+      reads.forEach(factory::fromTransaction);
+
+      b.memberlist().leave(Duration.ofSeconds(5));
+      await().until(() -> !factory.getCache().containsEntity(Product.class, 1L));
+      reads.forEach(factory::fromTransaction);
+      database.update("update Product set price = 20");
+
+      assertThat(reads).map(factory::fromTransaction).containsExactly(20, 20);
     }
   }
 

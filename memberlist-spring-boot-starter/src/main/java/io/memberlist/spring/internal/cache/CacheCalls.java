@@ -30,7 +30,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
     target = Decorators.withoutInnerProxy(cache);
     store = Decorators.unwrap(cache);
     shared = caches.share(name, store);
-    entries = new StoredEntries(store, key -> shared.copies().misses().version(key));
+    entries = new StoredEntries(store, () -> shared.copies().misses());
     proxy = Proxies.ofCache(target, exact, this);
   }
 
@@ -104,29 +104,32 @@ final class CacheCalls implements Proxies.CacheAdvice {
     if (async && second instanceof Supplier<?> loader) {
       return sharedWithLoader().loads().retrieve(call, store, key, loader);
     }
+    long moment = entries.moment();
     var result = call.proceed();
     if (async && result instanceof CompletableFuture<?> later) {
       return call.method().getReturnType() == CompletableFuture.class ? watch(key, later) : later;
     }
-    noteRead(key, result, second instanceof Class);
+    noteRead(key, result, second instanceof Class, moment);
     return result;
   }
 
   @Override
   public Cache.@Nullable ValueWrapper get(Object key) {
+    long moment = entries.moment();
     var found = target.get(key);
     if (found == null) {
       missed(key);
-    } else if (entries.needsHits()) {
-      entries.hit(key, found.get());
+    } else {
+      entries.hit(key, found.get(), moment);
     }
     return found;
   }
 
   @Override
   public @Nullable Object get(Object key, @Nullable Class<?> type) {
+    long moment = entries.moment();
     var value = target.get(key, type);
-    noteRead(key, value, true);
+    noteRead(key, value, true, moment);
     return value;
   }
 
@@ -135,14 +138,15 @@ final class CacheCalls implements Proxies.CacheAdvice {
     return sharedWithLoader().loads().get(target, store, key, loader);
   }
 
-  private void noteRead(Object key, @Nullable Object result, boolean typed) {
+  private void noteRead(Object key, @Nullable Object result, boolean typed, long moment) {
     if (result == null) {
       // A typed read also returns null for a null that is cached.
       if (!typed || !entries.isKnownToHave(key)) {
         missed(key);
       }
-    } else if (entries.needsHits()) {
-      entries.hit(key, !typed && result instanceof Cache.ValueWrapper it ? it.get() : result);
+    } else {
+      entries.hit(
+          key, !typed && result instanceof Cache.ValueWrapper it ? it.get() : result, moment);
     }
   }
 
@@ -171,13 +175,19 @@ final class CacheCalls implements Proxies.CacheAdvice {
       return call.proceed(); // It is a @CachePut, or an outer cache has classified it.
     }
     boolean replaces = call.name().equals("put");
+    var readAt = entries.readAt(key, value);
     var put = known.copies().classify(key, value, entries.replacedBy(key, value));
-    if (put == Plain.CHANGE && replaces && known.canSendPut(key)) {
-      return caches.changes().make(call, known, key);
+    if (known.dropEarlyEntriesBeforePut()) {
+      caches.droppedEarlyEntries(known);
     }
-    var result = call.proceed();
+    var result =
+        put == Plain.CHANGE && replaces && known.canSendPut(key)
+            ? caches.changes().make(call, known, key)
+            : call.proceed();
     if (put instanceof Fill fill) {
       filled(known, key, fill.miss(), replaces);
+    } else if (readAt.isPresent()) {
+      afterPut(replaces, () -> known.endPutBack(store, key, readAt.getAsLong()));
     }
     return result;
   }
@@ -189,7 +199,10 @@ final class CacheCalls implements Proxies.CacheAdvice {
    * @param deferrable whether a transaction-aware cache makes that put only after the commit
    */
   void filled(SharedCache known, Object key, Miss miss, boolean deferrable) {
-    Runnable check = () -> known.endLoad(store, key, miss);
+    afterPut(deferrable, () -> known.endLoad(store, key, miss));
+  }
+
+  private void afterPut(boolean deferrable, Runnable check) {
     if (deferrable) {
       Decorators.afterPut(target, check);
     } else {

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *       a miss of that key in the last 30 seconds, on any thread. Each miss counts once. A fill
  *       stays local, because the instances would otherwise keep evicting each other's entries.
  *   <li>A fill is discarded if another instance has evicted its key since the miss. A loader's is
- *       also discarded if another thread has.
+ *       also discarded if another thread has. So is a put of the object that its thread has last
+ *       read, if another instance has evicted the key since that hit.
  *   <li>Any other put is a <em>change</em>, which evicts the key on the other instances. It stays
  *       local only if every instance runs that code, if it puts back the object that the entry
  *       holds, as Spring Security does after each read, or if it counts: that is, it replaces an

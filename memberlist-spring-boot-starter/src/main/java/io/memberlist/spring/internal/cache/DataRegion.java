@@ -83,6 +83,9 @@ final class DataRegion implements Region {
     if (call.name().equals("putFromLoad")) {
       return putFromLoad(call, access);
     }
+    if (call.name().equals("get") && owner.missesEvictions(target.getName())) {
+      return null;
+    }
     try {
       return call.proceed();
     } finally {

@@ -1,7 +1,9 @@
 package io.memberlist.spring.internal.cache;
 
 import io.memberlist.spring.internal.transaction.EvictingCall;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -11,16 +13,22 @@ import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.CachePutOperation;
+import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.ClassUtils;
 
 /**
  * Wraps the calls of {@code @CachePut} methods, and of {@code @CacheEvict} methods without {@code
- * beforeInvocation}, in an {@link EvictingCall}. Spring's caching advice usually runs outside its
- * transaction advice, so such a method commits before it evicts. Only beans already proxied for
- * caching are advised.
+ * beforeInvocation}, and of their counterparts in JCache, in an {@link EvictingCall}. Spring's
+ * caching advice usually runs outside its transaction advice, so such a method commits before it
+ * evicts. Only beans already proxied for caching are advised.
  */
 @SuppressWarnings("serial") // Spring's advisors are Serializable, but this is never serialised.
 final class EvictingMethods extends StaticMethodMatcherPointcutAdvisor {
+
+  /** Whether {@code @EnableCaching} acts on JCache's annotations. */
+  private static final boolean JCACHE =
+      Stream.of("javax.cache.Cache", "org.springframework.cache.jcache.JCacheCache")
+          .allMatch(type -> ClassUtils.isPresent(type, EvictingMethods.class.getClassLoader()));
 
   private final @Nullable CacheOperationSource source;
 
@@ -38,7 +46,17 @@ final class EvictingMethods extends StaticMethodMatcherPointcutAdvisor {
   @Override
   public boolean matches(Method method, Class<?> type) {
     var operations = source == null ? null : source.getCacheOperations(method, type);
-    return operations != null && operations.stream().anyMatch(EvictingMethods::evictsAfterwards);
+    return (operations != null && operations.stream().anyMatch(EvictingMethods::evictsAfterwards))
+        || (JCACHE
+            && Stream.of(method, AopUtils.getMostSpecificMethod(method, type))
+                .flatMap(each -> Stream.of(each.getAnnotations()))
+                .anyMatch(EvictingMethods::evictsAfterwards));
+  }
+
+  private static boolean evictsAfterwards(Annotation annotation) {
+    return annotation.annotationType().getPackageName().equals("javax.cache.annotation")
+        && Stream.of("afterInvocation", "skipGet")
+            .anyMatch(name -> Boolean.TRUE.equals(AnnotationUtils.getValue(annotation, name)));
   }
 
   private static boolean evictsAfterwards(CacheOperation operation) {

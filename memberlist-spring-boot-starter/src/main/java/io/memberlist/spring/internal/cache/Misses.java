@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,11 @@ final class Misses {
 
   private final AtomicIntegerArray versions = new AtomicIntegerArray(251);
   private volatile long evictions;
+
+  /** The number of the last received eviction for the keys of each version. */
+  private final AtomicLongArray evictedAt = new AtomicLongArray(versions.length());
+
+  private volatile long applied;
   private long forgotten;
 
   Misses(String cache, LongSupplier clock) {
@@ -154,10 +160,26 @@ final class Misses {
   @SuppressWarnings("NonAtomicVolatileUpdate") // It is written only under the lock.
   synchronized void evicted(@Nullable Object key) {
     evictions++;
-    nextVersion(key);
+    slots(key).forEach(slot -> evictedAt.set(slot, evictions));
+    slots(key).forEach(versions::incrementAndGet);
     for (var miss : candidates(key)) {
       miss.outdated |= key == null || miss.key.equals(key);
     }
+  }
+
+  /** Notes that the entries of the received evictions are gone, so that later hits are fresh. */
+  void markApplied() {
+    applied = evictions;
+  }
+
+  /** Returns a number to take before a read, for {@link #isEvictedSince}. */
+  long applied() {
+    return applied;
+  }
+
+  /** Returns whether another instance has evicted the key, or one of a few others, since then. */
+  boolean isEvictedSince(Object key, long applied) {
+    return evictedAt.get(slot(key)) > applied;
   }
 
   /**
@@ -166,7 +188,7 @@ final class Misses {
    * stays valid too: it may never be answered, and would then cost the next put its value.
    */
   synchronized void changed(@Nullable Object key) {
-    nextVersion(key);
+    slots(key).forEach(versions::incrementAndGet);
     for (var miss : candidates(key)) {
       if (key == null || miss.key.equals(key)) {
         miss.outdated |= miss.claimed && !miss.isOfThisThread();
@@ -179,15 +201,15 @@ final class Misses {
    * Returns a number that differs after each eviction or change of the key, and of a few others.
    */
   int version(Object key) {
-    return versions.get(Math.floorMod(key.hashCode(), versions.length()));
+    return versions.get(slot(key));
   }
 
-  private void nextVersion(@Nullable Object key) {
-    if (key == null) {
-      IntStream.range(0, versions.length()).forEach(versions::incrementAndGet);
-    } else {
-      versions.incrementAndGet(Math.floorMod(key.hashCode(), versions.length()));
-    }
+  private int slot(Object key) {
+    return Math.floorMod(key.hashCode(), versions.length());
+  }
+
+  private IntStream slots(@Nullable Object key) {
+    return key == null ? IntStream.range(0, versions.length()) : IntStream.of(slot(key));
   }
 
   private Collection<Miss> candidates(@Nullable Object key) {

@@ -42,6 +42,9 @@ final class SharedCache {
   /** Whether it has kept entries from before the node's start, as it was not known to reload. */
   private final AtomicBoolean hasEarlyEntries = new AtomicBoolean();
 
+  /** Whether it has had a put since then, which a clear would lose. */
+  private volatile boolean hasLaterEntries;
+
   private volatile boolean removed;
 
   /** The caches seen in use, tracked because not every cache is listed by a manager. */
@@ -119,7 +122,20 @@ final class SharedCache {
   void endLoad(Cache store, Object key, Miss miss) {
     boolean outdated = copies.isOutdated(miss);
     copies.misses().end(miss);
-    if (outdated && isEvicted.test(store)) {
+    if (outdated) {
+      discard(store, key);
+    }
+  }
+
+  /** Removes an object that was put back, if another instance has evicted it since it was read. */
+  void endPutBack(Cache store, Object key, long readAt) {
+    if (copies.reloads() && copies.misses().isEvictedSince(key, readAt)) {
+      discard(store, key);
+    }
+  }
+
+  private void discard(Cache store, Object key) {
+    if (isEvicted.test(store)) {
       tolerantly(store, () -> changes.apply(() -> store.evict(key)));
     }
   }
@@ -149,12 +165,14 @@ final class SharedCache {
     boolean held = stores.stream().anyMatch(SharedCache::mayHaveEntries);
     boolean reloads = copies.reloads();
     hasEarlyEntries.set(held && !reloads);
+    hasLaterEntries = false;
     clearRegions();
     if (reloads) {
       copies.misses().evicted(null);
       if (held) {
         clearStores();
       }
+      copies.misses().markApplied();
     }
     return held && reloads;
   }
@@ -162,6 +180,22 @@ final class SharedCache {
   /** Like {@link #dropCopies}, for a cache that turns out to reload only after the node's start. */
   boolean dropEarlyEntries() {
     return hasEarlyEntries.getAndSet(false) && dropCopies();
+  }
+
+  /**
+   * Like {@link #dropEarlyEntries}, if the first put since the start shows that the cache reloads.
+   * The miss that this put answers stays valid.
+   */
+  boolean dropEarlyEntriesBeforePut() {
+    if (!hasEarlyEntries.get() || hasLaterEntries) {
+      return false;
+    }
+    hasLaterEntries = true;
+    boolean drops = copies.reloads() && hasEarlyEntries.getAndSet(false);
+    if (drops) {
+      clearStores();
+    }
+    return drops;
   }
 
   private static boolean mayHaveEntries(Cache store) {
@@ -257,6 +291,7 @@ final class SharedCache {
     var key = keys.read(text);
     copies.misses().evicted(key);
     changes.apply(() -> instances().forEach(cache -> loads.evict(cache, key)));
+    copies.misses().markApplied();
   }
 
   void clear() {
@@ -264,6 +299,7 @@ final class SharedCache {
     clearRegions();
     copies.misses().evicted(null);
     clearStores();
+    copies.misses().markApplied();
   }
 
   private void clearRegions() {

@@ -159,8 +159,16 @@ final class SharedCaches implements LocalCaches {
   void loaderFound(SharedCache cache) {
     cache.copies().loaderFound();
     if (cache.dropEarlyEntries()) {
-      host.droppedEarlyEntries(List.of(cache.name()));
+      droppedEarlyEntries(cache);
     }
+  }
+
+  void droppedEarlyEntries(SharedCache cache) {
+    host.droppedEarlyEntries(List.of(cache.name()));
+  }
+
+  boolean hasLeft() {
+    return left;
   }
 
   /** Drops the copies that were loaded before the node could receive evictions. */

@@ -49,6 +49,11 @@ final class SharedRegionFactory implements RegionFactory {
     return shared && !caches.excluded().contains(region);
   }
 
+  /** Returns whether a region may be stale, because the node has left and gets no evictions. */
+  boolean missesEvictions(String region) {
+    return caches.hasLeft() && shares(region);
+  }
+
   void countKeyClear(String region) {
     if (shares(region)) {
       caches.countKeyClear(region);

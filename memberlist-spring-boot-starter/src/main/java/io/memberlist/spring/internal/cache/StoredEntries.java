@@ -2,7 +2,8 @@ package io.memberlist.spring.internal.cache;
 
 import java.lang.ref.WeakReference;
 import java.util.Map;
-import java.util.function.ToIntFunction;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
@@ -11,43 +12,64 @@ import org.springframework.cache.support.NullValue;
 /**
  * Looks at the entries of a cache, so that no loader runs and no statistic changes. Only maps and
  * Caffeine can show a value that way. For any other store, and for one that hands out copies, the
- * value that the thread has last read or put stands for it, until that key is changed. Thread-safe.
+ * value that the thread has last read or put stands for it, until that key is changed.
+ *
+ * <p>That hit also shows whether a put brings back an evicted object. To keep other hits cheap, a
+ * map or Caffeine notes hits only once an object has been put back. Thread-safe.
  */
 final class StoredEntries {
+
+  /** Stands for the moment of a hit that is not noted, or of a put. No eviction is later. */
+  private static final long UNREAD = Long.MAX_VALUE;
 
   private static final class Hit extends WeakReference<Object> {
     final Object key;
     final int version;
+    final long moment;
 
-    Hit(Object key, Object value, int version) {
+    Hit(Object key, Object value, int version, long moment) {
       super(value);
       this.version = version;
       this.key = key;
+      this.moment = moment;
     }
   }
 
   private final Cache store;
-  private final ToIntFunction<Object> versions;
+  private final Supplier<Misses> misses;
   private final boolean local;
   private final @Nullable Map<?, ?> values;
+  private volatile boolean notesHits;
 
   @SuppressWarnings("ThreadLocalUsage") // Each cache has its own.
   private final ThreadLocal<@Nullable Hit> lastHit = new ThreadLocal<>();
 
-  StoredEntries(Cache store, ToIntFunction<Object> versions) {
-    this.versions = versions;
+  StoredEntries(Cache store, Supplier<Misses> misses) {
+    this.misses = misses;
     this.store = store;
     local = Stores.isLocal(store);
     boolean copies = store instanceof ConcurrentMapCache map && map.isStoreByValue();
     values = local && !copies ? Stores.entries(store) : null;
+    notesHits = values == null;
   }
 
-  boolean needsHits() {
-    return values == null;
+  /** Returns the moment to pass to {@link #hit}. Call it before the read. */
+  long moment() {
+    return notesHits ? misses.get().applied() : UNREAD;
   }
 
-  void hit(Object key, @Nullable Object value) {
-    lastHit.set(new Hit(key, stored(value), versions.applyAsInt(key)));
+  void hit(Object key, @Nullable Object value, long moment) {
+    if (notesHits) {
+      lastHit.set(new Hit(key, stored(value), misses.get().version(key), moment));
+    }
+  }
+
+  /** Returns the moment at which this thread's last hit has read that very object, if it has. */
+  OptionalLong readAt(Object key, @Nullable Object value) {
+    var hit = notesHits ? lastHit.get() : null;
+    return hit != null && hit.refersTo(stored(value)) && hit.key.equals(key)
+        ? OptionalLong.of(hit.moment)
+        : OptionalLong.empty();
   }
 
   boolean isKnownToHave(Object key) {
@@ -56,12 +78,11 @@ final class StoredEntries {
 
   /** Returns the entry that this thread is about to replace with the value. */
   Copies.Entry replacedBy(Object key, @Nullable Object replacement) {
-    var hit = needsHits() ? lastHit.get() : null;
+    var hit = notesHits ? lastHit.get() : null;
     boolean wasRead = hit != null && hit.key.equals(key);
-    var read = hit != null && wasRead && hit.version == versions.applyAsInt(key) ? hit.get() : null;
-    if (needsHits()) {
-      hit(key, replacement);
-    }
+    var read =
+        hit != null && wasRead && hit.version == misses.get().version(key) ? hit.get() : null;
+    hit(key, replacement, UNREAD);
     return new Copies.Entry() {
       @Override
       public boolean exists() {
@@ -71,9 +92,12 @@ final class StoredEntries {
       @Override
       @SuppressWarnings("ReferenceEquality") // An entity may equal its old version.
       public boolean holds(@Nullable Object value) {
-        return values == null
-            ? read == stored(value) && exists()
-            : values.get(key) == stored(value);
+        boolean holds =
+            values == null ? read == stored(value) && exists() : values.get(key) == stored(value);
+        if (holds && !notesHits) {
+          notesHits = true;
+        }
+        return holds;
       }
     };
   }

@@ -45,7 +45,7 @@ final class TableChanges implements TimestampsRegion {
   @Override
   public @Nullable Object getFromCache(Object table, SharedSessionContractImplementor session) {
     var noted = target.getFromCache(table, session);
-    long all = allChangedAt.get();
+    long all = owner.missesEvictions(getName()) ? Long.MAX_VALUE : allChangedAt.get();
     return all == 0 || (noted instanceof Long time && time > all) ? noted : (Object) all;
   }
 

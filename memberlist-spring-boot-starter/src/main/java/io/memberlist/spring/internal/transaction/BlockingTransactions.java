@@ -259,6 +259,7 @@ final class BlockingTransactions {
         UNSYNCHRONIZED.remove();
       }
       if (open.isEmpty() || open.element().tasks != tasks) {
+        EvictingCall.transactionEnded(transaction.getTransactionName());
         tasks.completeEvictionsFirst(status);
       } else if (status != TransactionSynchronization.STATUS_COMMITTED) {
         tasks.rollBackTo(transaction);

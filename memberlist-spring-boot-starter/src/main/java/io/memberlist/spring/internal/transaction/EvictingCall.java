@@ -17,6 +17,7 @@ public final class EvictingCall {
   private final String transaction;
   private final @Nullable EvictingCall outer = CURRENT.get();
   private @Nullable HeldTasks held;
+  private boolean transactionEnded;
 
   private EvictingCall(String transaction) {
     this.transaction = transaction;
@@ -54,10 +55,19 @@ public final class EvictingCall {
     return call != null && call.held != null;
   }
 
+  /** Notes the end of a transaction without synchronization, whose name the thread never shows. */
+  static void transactionEnded(String name) {
+    var call = CURRENT.get();
+    if (call != null && call.transaction.equals(name)) {
+      call.transactionEnded = true;
+    }
+  }
+
   private boolean isInOwnTransaction() {
-    return Transactions.PRESENT
-        && TransactionSynchronizationManager.isActualTransactionActive()
-        && transaction.equals(TransactionSynchronizationManager.getCurrentTransactionName());
+    return transactionEnded
+        || (Transactions.PRESENT
+            && TransactionSynchronizationManager.isActualTransactionActive()
+            && transaction.equals(TransactionSynchronizationManager.getCurrentTransactionName()));
   }
 
   /** Ends the call, and runs the tasks that have waited for it. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.cache.annotation.CacheRemove;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,6 +35,7 @@ import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
 import org.springframework.context.event.EventListener;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -74,7 +76,7 @@ class CachesWithEventsTest {
   }
 
   @SuppressWarnings("serial")
-  static final class NoDatabase extends AbstractPlatformTransactionManager {
+  static class NoDatabase extends AbstractPlatformTransactionManager {
     @Override
     protected Object doGetTransaction() {
       return this;
@@ -88,6 +90,31 @@ class CachesWithEventsTest {
 
     @Override
     protected void doRollback(DefaultTransactionStatus status) {}
+  }
+
+  /** Has no synchronization, like the managers of Kafka, RabbitMQ and JMS. */
+  @SuppressWarnings("serial")
+  static final class Broker extends NoDatabase {
+    private boolean open;
+
+    Broker() {
+      setTransactionSynchronization(SYNCHRONIZATION_NEVER);
+    }
+
+    @Override
+    protected boolean isExistingTransaction(Object transaction) {
+      return open;
+    }
+
+    @Override
+    protected void doBegin(Object transaction, TransactionDefinition definition) {
+      open = true;
+    }
+
+    @Override
+    protected void doCleanupAfterCompletion(Object transaction) {
+      open = false;
+    }
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -105,6 +132,12 @@ class CachesWithEventsTest {
     }
 
     @Bean
+    Broker broker() {
+      return new Broker();
+    }
+
+    @Bean
+    @Primary
     PlatformTransactionManager transactionManager() {
       return new NoDatabase();
     }
@@ -128,6 +161,18 @@ class CachesWithEventsTest {
     @Transactional
     @CacheEvict("prices")
     public void change(String sku) {
+      publisher.publish(new Repriced(sku));
+    }
+
+    @Transactional
+    @CacheRemove(cacheName = "prices")
+    public void remove(String sku) {
+      publisher.publish(new Repriced(sku));
+    }
+
+    @Transactional("broker")
+    @CacheEvict("prices")
+    public void consume(String sku) {
       publisher.publish(new Repriced(sku));
     }
 
@@ -213,18 +258,19 @@ class CachesWithEventsTest {
         var b = join(a, "")) {
       var changes = a.context().getBean(Changes.class);
       var prices = shop(b).prices;
-      for (var sku : List.of("tea", "rum")) {
+      for (var sku : List.of("tea", "rum", "jcache", "broker")) {
         prices.allowed = new CompletableFuture<>();
         double before = timeouts(b);
         try {
-          if (sku.equals("tea")) {
-            changes.change(sku);
-          } else {
-            changes.replace(sku);
+          switch (sku) {
+            case "tea" -> changes.change(sku);
+            case "rum" -> changes.replace(sku);
+            case "jcache" -> changes.remove(sku);
+            default -> changes.consume(sku);
           }
 
           await().until(() -> prices.history.contains("heard " + sku));
-          assertThat(timeouts(b)).isEqualTo(before + 1);
+          assertThat(timeouts(b)).as(sku).isEqualTo(before + 1);
         } finally {
           prices.allowed.complete(null);
         }
