@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -160,7 +161,7 @@ class ClusterEventsTest {
     patiently.until(() -> threadsOfPlain().stream().noneMatch(name -> name.contains("stream")));
     patiently.untilAsserted(
         () ->
-            assertThat(Thread.getAllStackTraces().keySet())
+            assertThat(threadsOutsideTheReserve())
                 .filteredOn(thread -> !before.contains(thread))
                 .map(Thread::getName)
                 .filteredOn(name -> !name.startsWith("memberlist-plain-"))
@@ -169,8 +170,22 @@ class ClusterEventsTest {
                 .containsExactlyInAnyOrderElementsOf(threadsOfPlain()));
   }
 
+  /** Leaves out the workers for streams that wait for a task, of which each node keeps a few. */
+  private static List<Thread> threadsOutsideTheReserve() {
+    var threads = new ArrayList<Thread>();
+    Thread.getAllStackTraces()
+        .forEach(
+            (thread, stack) -> {
+              if (!thread.getName().contains("-stream-")
+                  || Stream.of(stack).noneMatch(frame -> frame.getMethodName().equals("getTask"))) {
+                threads.add(thread);
+              }
+            });
+    return threads;
+  }
+
   private static List<String> threadsOfPlain() {
-    return Thread.getAllStackTraces().keySet().stream()
+    return threadsOutsideTheReserve().stream()
         .map(Thread::getName)
         .filter(name -> name.startsWith("memberlist-plain-"))
         .toList();
