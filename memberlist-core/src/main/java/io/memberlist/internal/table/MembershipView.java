@@ -125,7 +125,12 @@ public final class MembershipView {
   }
 
   private Optional<MemberRecord> find(String name) {
-    return records.stream().filter(record -> record.name().equals(name)).findFirst();
+    for (var record : records) {
+      if (record.name().equals(name)) {
+        return Optional.of(record);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns the probe stats and the suspicion of the named node. */

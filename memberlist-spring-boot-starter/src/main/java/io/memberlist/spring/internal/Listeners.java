@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal;
 
-import java.util.Arrays;
 import java.util.ConcurrentModificationException;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
@@ -29,12 +28,14 @@ public final class Listeners {
   private static boolean isRegistered(
       AbstractApplicationContext context, Class<? extends ApplicationEvent> event) {
     try {
-      return context.getApplicationListeners().stream()
-          // Skip Spring Boot's listeners, some of which accept every event but ignore ours.
-          .filter(
-              listener -> !listener.getClass().getName().startsWith("org.springframework.boot."))
-          .anyMatch(
-              listener -> new GenericApplicationListenerAdapter(listener).supportsEventType(event));
+      for (var listener : context.getApplicationListeners()) {
+        // Skip Spring Boot's listeners, some of which accept every event but ignore ours.
+        if (!listener.getClass().getName().startsWith("org.springframework.boot.")
+            && new GenericApplicationListenerAdapter(listener).supportsEventType(event)) {
+          return true;
+        }
+      }
+      return false;
     } catch (ConcurrentModificationException e) {
       return true; // another thread is adding a listener, and Spring offers no lock for that set
     }
@@ -46,11 +47,14 @@ public final class Listeners {
    */
   private static boolean isDeclared(AbstractApplicationContext context, Class<?> event) {
     var beans = context.getBeanFactory();
-    return Arrays.stream(beans.getBeanNamesForType(ApplicationListener.class))
-        .filter(name -> !beans.containsSingleton(name))
-        .map(name -> ResolvableType.forClass(beans.getType(name, false)))
-        .anyMatch(
-            type ->
-                type.as(ApplicationListener.class).getGeneric().toClass().isAssignableFrom(event));
+    for (var name : beans.getBeanNamesForType(ApplicationListener.class)) {
+      if (!beans.containsSingleton(name)) {
+        var type = ResolvableType.forClass(beans.getType(name, false));
+        if (type.as(ApplicationListener.class).getGeneric().toClass().isAssignableFrom(event)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 }

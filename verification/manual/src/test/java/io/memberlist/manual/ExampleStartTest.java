@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,21 +25,48 @@ class ExampleStartTest {
   private static final Pattern OURS =
       Pattern.compile("\\] (io\\.memberlist\\.(?:(?!\\$Proxy|\\$\\$)[\\w.$])+) source: ");
 
+  /**
+   * The machinery of requests, ownership, key rotation, the relays, the table of seeds, name
+   * resolution and the delegates that the application lacks. Spring loads the types of lazy beans
+   * and of their methods in any case, so those are not listed.
+   */
+  private static final Pattern UNUSED_BY_BOTH =
+      Pattern.compile(
+          "\\.cluster\\.internal\\.(request|ownership|keys)\\.(?!RequestTracing$)"
+              + "|\\.spring\\.internal\\.(bus|websocket|relay|seeds|discovery)\\."
+              + "|\\.(SystemResolver|Composite(Alive|Merge|Ping)Delegate)$");
+
+  private static final Pattern JOBS_AND_EVICTION =
+      Pattern.compile(
+          "\\.cluster\\.internal\\.(coordinator|runnow|standing)\\."
+              + "|\\.(EvictionSender|SharedCaches)$");
+
   @Test
   void theReadmesExampleLoadsAtMostATenthMoreOfOurClasses(@TempDir Path folder) throws Exception {
-    var log = folder.resolve("classes.log");
-
-    // The background thread would load a stored list, whatever the example needs.
-    new ExampleProcess(folder)
-        .run(
-            true,
-            "-Xlog:class+load:file=" + log,
-            "-XX:TieredStopAtLevel=1",
-            "-Dspring.backgroundpreinitializer.ignore=true");
-
-    var loaded = OURS.matcher(Files.readString(log)).results().map(r -> r.group(1)).toList();
+    var loaded = ourClasses(new ExampleProcess(folder), folder);
     System.out.println("The README's example loads " + loaded.size() + " of our classes");
     assertThat(loaded).contains(MemberlistCoordinator.class.getName());
     assertThat(loaded.size()).as("our classes in the start").isLessThan(CLASSES * 11 / 10);
+    assertThat(loaded).filteredOn(UNUSED_BY_BOTH.asPredicate()).isEmpty();
+  }
+
+  @Test
+  void anApplicationWithoutFeaturesLoadsNoneOfTheirMachinery(@TempDir Path folder)
+      throws Exception {
+    var loaded = ourClasses(ExampleProcess.withoutFeatures(folder), folder);
+
+    assertThat(loaded).contains(MemberlistCoordinator.class.getName());
+    assertThat(loaded).filteredOn(UNUSED_BY_BOTH.asPredicate()).isEmpty();
+    assertThat(loaded).filteredOn(JOBS_AND_EVICTION.asPredicate()).isEmpty();
+  }
+
+  private static List<String> ourClasses(ExampleProcess process, Path folder) throws Exception {
+    var log = folder.resolve("classes.log");
+    process.run(
+        true,
+        "-Xlog:class+load:file=" + log,
+        "-XX:TieredStopAtLevel=1",
+        "-Dspring.backgroundpreinitializer.ignore=true");
+    return OURS.matcher(Files.readString(log)).results().map(r -> r.group(1)).toList();
   }
 }

@@ -50,14 +50,14 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
    * application's default channel cannot reach.
    */
   public static RequestChannel open(Memberlist node, String name, RequestLimits limits) {
-    return Channel.open(
-        node,
-        name,
-        channel -> {
-          var requests = new RequestChannel(node, channel, limits);
-          channel.watch(requests);
-          return requests;
-        });
+    return Channel.open(node, name, channel -> on(node, channel, limits));
+  }
+
+  /** Serves requests on an open channel, whose handler must pass its calls on to the result. */
+  public static RequestChannel on(Memberlist node, Channel channel, RequestLimits limits) {
+    var requests = new RequestChannel(node, channel, limits);
+    channel.watch(requests);
+    return requests;
   }
 
   @Override

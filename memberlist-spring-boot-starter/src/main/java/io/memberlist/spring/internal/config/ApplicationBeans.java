@@ -2,8 +2,8 @@ package io.memberlist.spring.internal.config;
 
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -23,25 +23,28 @@ public final class ApplicationBeans {
 
   /** Describes each of the application's beans of a type, as in "Config bean 'mine'". */
   public List<String> describe(Class<?> type, Class<?>... except) {
-    var excluded = Stream.of(except).flatMap(this::namesOf).toList();
-    return namesOf(type)
-        .filter(name -> !excluded.contains(name))
-        .filter(name -> !ScopedProxyUtils.isScopedTarget(name) && !isOfStarter(name))
-        .map(name -> "%s bean '%s'".formatted(type.getSimpleName(), name))
-        .toList();
+    var names = new ArrayList<>(namesOf(type));
+    for (var excluded : except) {
+      names.removeAll(namesOf(excluded));
+    }
+    var described = new ArrayList<String>();
+    for (var name : names) {
+      if (!ScopedProxyUtils.isScopedTarget(name) && !isOfStarter(name)) {
+        described.add("%s bean '%s'".formatted(type.getSimpleName(), name));
+      }
+    }
+    return described;
   }
 
   /** Describes the application's own node and {@code Config} beans; empty if it has none. */
   public String describeNodesAndConfigs() {
-    return String.join(
-        " and ",
-        Stream.of(Memberlist.class, Config.class)
-            .flatMap(type -> describe(type).stream())
-            .toList());
+    var described = new ArrayList<>(describe(Memberlist.class));
+    described.addAll(describe(Config.class));
+    return String.join(" and ", described);
   }
 
-  private Stream<String> namesOf(Class<?> type) {
-    return Stream.of(beans.getBeanNamesForType(type, true, false));
+  private List<String> namesOf(Class<?> type) {
+    return List.of(beans.getBeanNamesForType(type, true, false));
   }
 
   /**

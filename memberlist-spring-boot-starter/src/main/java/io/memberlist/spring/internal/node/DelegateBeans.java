@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,16 +52,22 @@ final class DelegateBeans {
    */
   void applyTo(Config.Builder builder, EventDelegate restartOnFailure) {
     var events = lazily(() -> eventDelegates(restartOnFailure));
-    builder
-        .events(new CompositeEventDelegate(until(ended, events)))
-        .alive(composite(AliveDelegate.class, CompositeAliveDelegate::new))
-        .merge(composite(MergeDelegate.class, CompositeMergeDelegate::new))
-        .conflict(
-            composite(
-                ConflictDelegate.class,
-                beans -> new CompositeConflictDelegate(until(ended, beans))))
-        .ping(composite(PingDelegate.class, CompositePingDelegate::new))
-        .metricsListener(composite(MetricsListener.class, CompositeMetricsListener::new));
+    builder.events(new CompositeEventDelegate(until(ended, events)));
+    if (isDeclared(AliveDelegate.class)) {
+      builder.alive(new CompositeAliveDelegate(beans(AliveDelegate.class)));
+    }
+    if (isDeclared(MergeDelegate.class)) {
+      builder.merge(new CompositeMergeDelegate(beans(MergeDelegate.class)));
+    }
+    if (isDeclared(ConflictDelegate.class)) {
+      builder.conflict(new CompositeConflictDelegate(until(ended, beans(ConflictDelegate.class))));
+    }
+    if (isDeclared(PingDelegate.class)) {
+      builder.ping(new CompositePingDelegate(beans(PingDelegate.class)));
+    }
+    if (isDeclared(MetricsListener.class)) {
+      builder.metricsListener(new CompositeMetricsListener(beans(MetricsListener.class)));
+    }
   }
 
   /** Creates the beans now, so that the node's own threads never wait for one to be created. */
@@ -112,10 +117,12 @@ final class DelegateBeans {
     return () -> ended.getAsBoolean() ? List.of() : delegates.get();
   }
 
-  private <T> @Nullable T composite(
-      Class<T> type, Function<Supplier<List<DelegateBean<T>>>, T> constructor) {
-    boolean declared = beanFactory.getBeanNamesForType(type, true, false).length > 0;
-    return declared ? constructor.apply(lazily(() -> lookUp(type))) : null;
+  private boolean isDeclared(Class<?> type) {
+    return beanFactory.getBeanNamesForType(type, true, false).length > 0;
+  }
+
+  private <T> Supplier<List<DelegateBean<T>>> beans(Class<T> type) {
+    return lazily(() -> lookUp(type));
   }
 
   private <T> Supplier<T> lazily(Supplier<T> lookup) {

@@ -65,8 +65,17 @@ final class FailedMembers {
   synchronized List<Failure> update() {
     var members = node.members();
     noteNewcomers(members);
-    var missing = node.missing().stream().filter(each -> !names.contains(each.name())).toList();
+    var missing = new ArrayList<Node>();
+    for (var member : node.missing()) {
+      if (!names.contains(member.name())) {
+        missing.add(member);
+      }
+    }
     noteAbsences(members, missing);
+    if (absences.isEmpty()) {
+      newcomers.clear();
+      return List.of();
+    }
     var failures = missing.stream().map(this::replaceIfPossible).toList();
     newcomers.removeIf(each -> absences.values().stream().noneMatch(gap -> gap.awaits(each)));
     return failures;
@@ -82,7 +91,11 @@ final class FailedMembers {
         newcomers.add(member);
       }
     }
-    names.stream().filter(name -> !present.contains(name)).forEach(formerNames::add);
+    for (var name : names) {
+      if (!present.contains(name)) {
+        formerNames.add(name);
+      }
+    }
     while (formerNames.size() > FORMER_NAMES) {
       formerNames.remove(formerNames.iterator().next());
     }

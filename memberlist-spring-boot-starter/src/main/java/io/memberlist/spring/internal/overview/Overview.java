@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The view of all instances of this application, for the endpoint and the live page. Its answers
@@ -40,7 +41,7 @@ public final class Overview
   private final ConfigurableApplicationContext context;
   private final Supplier<Optional<ManagedOwnership>> ownership;
   private final Advice advice;
-  private final LocalReport local;
+  private final SingletonSupplier<LocalReport> local;
   private final FailedMembers failed;
   private final HeldJobs heldJobs = new HeldJobs();
   private final @Nullable ReportChannel channel;
@@ -77,11 +78,11 @@ public final class Overview
     this.context = context;
     this.ownership = ownership;
     advice = new Advice(context, unsharedCaches);
-    local = new LocalReport(node, context, ownership);
+    local = SingletonSupplier.of(() -> new LocalReport(node, context, ownership));
     failed = new FailedMembers(node);
     failed.update();
     channel = openChannel();
-    dismissals = channel == null ? null : new Dismissals(node);
+    dismissals = channel == null ? null : Dismissals.open(node);
   }
 
   private @Nullable ReportChannel openChannel() {
@@ -98,7 +99,7 @@ public final class Overview
 
     @Override
     public byte[] answer(String key) {
-      return local.bytes(key);
+      return local.obtain().bytes(key);
     }
 
     @Override
@@ -202,7 +203,7 @@ public final class Overview
         channel == null || others.isEmpty()
             ? CompletableFuture.completedFuture(Map.<String, Reply>of())
             : channel.ask(others, key);
-    var own = Reply.of(local.bytes(key));
+    var own = Reply.of(local.obtain().bytes(key));
     return asked.thenApply(
         replies -> {
           var all = new HashMap<>(replies);
