@@ -3,7 +3,9 @@ package io.memberlist.spring.mocks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.when;
 
+import io.memberlist.Config;
 import io.memberlist.Memberlist;
+import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.test.AllFeatures;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -120,6 +122,18 @@ class FeaturesWithMockedNodeTest {
   @Nested
   @Import(AllFeatures.Shards.class)
   class Shards extends Feature {}
+
+  /** Ownership is lazy, so it is created here after the mock has begun to look like a node. */
+  @Nested
+  @TestPropertySource(properties = "shop.context=of-its-own")
+  class StubbedConfig extends Feature {
+    @Override
+    void use() {
+      when(node.config()).thenReturn(Config.lan().name("stubbed").build());
+
+      assertThat(context.getBean(Ownership.class).isMine("tea")).isFalse();
+    }
+  }
 
   @Nested
   class CallsByName extends Feature {

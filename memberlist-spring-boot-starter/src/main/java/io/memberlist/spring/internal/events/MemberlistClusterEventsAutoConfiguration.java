@@ -10,6 +10,7 @@ import io.memberlist.spring.internal.boot3.Jackson2Mapping;
 import io.memberlist.spring.internal.codec.JsonClusterEventCodec;
 import io.memberlist.spring.internal.codec.RecordClusterEventCodec;
 import io.memberlist.spring.internal.json.Jackson3Mapping;
+import io.memberlist.spring.internal.node.FeatureNode;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
@@ -94,14 +95,14 @@ public final class MemberlistClusterEventsAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(ClusterEventPublisher.class)
     ClusterEvents memberlistClusterEvents(
-        ObjectProvider<Memberlist> memberlist,
+        ObjectProvider<FeatureNode> features,
         ObjectProvider<ClusterEventTypes> types,
         ObjectProvider<ClusterEventCodec> codecs,
         MemberlistClusterEventsProperties properties,
         ApplicationContext context) {
       int maxBytes = Math.toIntExact(properties.getMaxSize().toBytes());
       return new ClusterEvents(
-          SingletonSupplier.of(memberlist::getObject),
+          SingletonSupplier.of(() -> features.getObject().node()),
           types::getObject,
           () ->
               Stream.concat(codecs.orderedStream(), Stream.of(new RecordClusterEventCodec()))

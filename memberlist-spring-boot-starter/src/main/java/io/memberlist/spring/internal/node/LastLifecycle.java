@@ -3,7 +3,6 @@ package io.memberlist.spring.internal.node;
 import io.memberlist.Memberlist;
 import io.memberlist.internal.channel.LateShutdown;
 import io.memberlist.spring.internal.NodeUser;
-import io.memberlist.spring.internal.config.MockedNodes;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -134,7 +133,7 @@ final class LastLifecycle
   }
 
   private boolean isNodeStarted() {
-    return !MockedNodes.isMock(node) && node.status() != Memberlist.Status.STOPPED;
+    return node.status() != Memberlist.Status.STOPPED;
   }
 
   @Override

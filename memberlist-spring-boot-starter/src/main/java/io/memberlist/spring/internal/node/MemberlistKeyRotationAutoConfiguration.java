@@ -5,7 +5,6 @@ import io.memberlist.cluster.keys.KeyRotation;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.config.KeyringFile;
-import io.memberlist.spring.internal.config.MockedNodes;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -27,8 +26,8 @@ public final class MemberlistKeyRotationAutoConfiguration {
   @Bean
   @Lazy(false)
   @ConditionalOnMissingBean
-  KeyRotation memberlistKeyRotation(Memberlist memberlist, ObjectProvider<KeyringFile> files) {
+  KeyRotation memberlistKeyRotation(FeatureNode features, ObjectProvider<KeyringFile> files) {
     var file = files.getIfAvailable();
-    return KeyRotation.open(MockedNodes.orStandIn(memberlist), file == null ? null : file::save);
+    return KeyRotation.open(features.node(), file == null ? null : file::save);
   }
 }

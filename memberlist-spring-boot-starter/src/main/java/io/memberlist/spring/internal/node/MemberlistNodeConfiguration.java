@@ -114,6 +114,13 @@ public final class MemberlistNodeConfiguration {
     return new Exposure(context, properties, seeds);
   }
 
+  /** Is lazy, because an application with several nodes of its own has no features. */
+  @Bean
+  @Lazy
+  FeatureNode memberlistFeatureNode(Memberlist memberlist) {
+    return new FeatureNode(memberlist);
+  }
+
   @Bean
   JoinBoard memberlistJoinBoard() {
     return new JoinBoard();
@@ -262,8 +269,8 @@ public final class MemberlistNodeConfiguration {
     @Bean
     @ConditionalOnMissingBean
     MemberlistShutdownLifecycle memberlistShutdownLifecycle(
-        Memberlist memberlist, EventQueue queue) {
-      return new MemberlistShutdownLifecycle(memberlist, queue);
+        FeatureNode features, EventQueue queue) {
+      return new MemberlistShutdownLifecycle(features.node(), queue);
     }
 
     @Bean
@@ -273,13 +280,13 @@ public final class MemberlistNodeConfiguration {
 
     @Bean(LastLifecycle.BEAN_NAME)
     LastLifecycle memberlistLastLifecycle(
-        Memberlist memberlist,
+        FeatureNode features,
         MemberlistProperties properties,
         JoinBoard board,
         LastDisposable last,
         ConfigurableApplicationContext context) {
       return new LastLifecycle(
-          memberlist, context, last, () -> board.expectStart(properties.isAutoStartup()));
+          features.node(), context, last, () -> board.expectStart(properties.isAutoStartup()));
     }
   }
 }

@@ -3,7 +3,6 @@ package io.memberlist.spring.internal.node;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.event.MemberlistStoppedEvent;
 import io.memberlist.spring.internal.TestMode;
-import io.memberlist.spring.internal.config.MockedNodes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
@@ -91,7 +90,7 @@ public class MemberlistShutdownLifecycle implements SmartLifecycle, ApplicationC
 
   @Override
   public boolean isRunning() {
-    return !MockedNodes.isMock(memberlist) && memberlist.status() != Memberlist.Status.STOPPED;
+    return memberlist.status() != Memberlist.Status.STOPPED;
   }
 
   @Override

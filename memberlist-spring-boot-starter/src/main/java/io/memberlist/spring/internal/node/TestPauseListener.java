@@ -2,7 +2,6 @@ package io.memberlist.spring.internal.node;
 
 import io.memberlist.Memberlist;
 import io.memberlist.internal.channel.Channels;
-import io.memberlist.spring.internal.config.MockedNodes;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextPausedEvent;
@@ -25,9 +24,7 @@ final class TestPauseListener implements ApplicationListener<ContextPausedEvent>
 
   @Override
   public void onApplicationEvent(ContextPausedEvent event) {
-    if (event.getApplicationContext() == context
-        && !MockedNodes.isMock(node)
-        && node.status() == Memberlist.Status.STOPPED) {
+    if (event.getApplicationContext() == context && node.status() == Memberlist.Status.STOPPED) {
       Channels.reportNoGapAtNextStart(node);
     }
   }

@@ -4,6 +4,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.advice.MemberlistAdviceProperties;
 import io.memberlist.spring.internal.cache.UnsharedCaches;
+import io.memberlist.spring.internal.node.FeatureNode;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
 import io.memberlist.spring.internal.ui.OverviewSource;
 import jakarta.servlet.http.HttpSessionEvent;
@@ -38,10 +39,10 @@ public final class MemberlistOverviewAutoConfiguration {
    */
   @Bean
   @Lazy(false)
-  Overview memberlistOverview(Memberlist memberlist, ConfigurableApplicationContext context) {
+  Overview memberlistOverview(FeatureNode features, ConfigurableApplicationContext context) {
     // Ownership is not injected, because creating that bean makes this instance own keys.
     return new Overview(
-        memberlist,
+        features.node(),
         context,
         () -> NodeOwnership.ifTakingPart(context.getBeanFactory()).map(NodeOwnership::ownership),
         () -> UnsharedCaches.in(context.getBeanFactory()));

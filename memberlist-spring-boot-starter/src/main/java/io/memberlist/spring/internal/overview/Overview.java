@@ -11,7 +11,6 @@ import io.memberlist.spring.internal.ApplicationInstances.Match;
 import io.memberlist.spring.internal.OwnListener;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.advice.Advice;
-import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.node.MemberlistEventPublisher;
 import io.memberlist.spring.internal.status.JobStatus;
 import java.time.Instant;
@@ -67,11 +66,11 @@ public final class Overview
    * @param unsharedCaches supplies the local caches whose evictions are not shared
    */
   public Overview(
-      Memberlist memberlist,
+      Memberlist node,
       ConfigurableApplicationContext context,
       Supplier<Optional<ManagedOwnership>> ownership,
       Supplier<List<String>> unsharedCaches) {
-    node = MockedNodes.orStandIn(memberlist);
+    this.node = node;
     nameAtStart = name();
     knownToBeAlone =
         context.getBeanNamesForType(MemberlistEventPublisher.class, true, false).length > 0;

@@ -4,6 +4,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.ApplicationInstances;
+import io.memberlist.spring.internal.node.FeatureNode;
 import io.memberlist.spring.internal.node.InstanceState;
 import io.memberlist.spring.internal.node.MemberlistDiscoveryProperties;
 import io.memberlist.spring.internal.node.Seeds;
@@ -63,7 +64,7 @@ public final class MemberlistOwnershipAutoConfiguration {
 
   @Bean(NodeOwnership.BEAN_NAME)
   NodeOwnership memberlistNodeOwnership(
-      Memberlist memberlist,
+      FeatureNode features,
       MemberlistDiscoveryProperties discovery,
       InstanceState state,
       ConfigurableApplicationContext context) {
@@ -72,7 +73,7 @@ public final class MemberlistOwnershipAutoConfiguration {
             .bindOrCreate("memberlist.ownership", MemberlistOwnershipProperties.class);
     properties.check();
     return new NodeOwnership(
-        memberlist,
+        features,
         properties.getTakeoverDelay(),
         properties.getMinMembers(),
         ApplicationInstances.nameIn(context.getEnvironment(), discovery.getServiceId()),

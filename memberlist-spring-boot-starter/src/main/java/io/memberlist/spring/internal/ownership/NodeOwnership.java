@@ -13,7 +13,7 @@ import io.memberlist.spring.internal.FeatureMeters;
 import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.SoleInstance;
-import io.memberlist.spring.internal.config.MockedNodes;
+import io.memberlist.spring.internal.node.FeatureNode;
 import io.memberlist.spring.internal.node.InstanceState;
 import java.time.Duration;
 import java.util.Optional;
@@ -45,20 +45,20 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
   private @Nullable FeatureMeters meters;
 
   NodeOwnership(
-      Memberlist memberlist,
+      FeatureNode features,
       Duration takeoverDelay,
       int minMembers,
       String application,
       InstanceState state,
       BooleanSupplier hasSeeds,
       ConfigurableApplicationContext context) {
-    node = MockedNodes.orStandIn(memberlist);
+    node = features.node();
     this.context = context;
     this.takeoverDelay = takeoverDelay;
     this.application = application;
     this.state = state;
     this.hasSeeds = hasSeeds;
-    sole = node == memberlist ? SoleInstance.in(context.getEnvironment()) : null;
+    sole = features.isStandIn() ? null : SoleInstance.in(context.getEnvironment());
     ownership =
         builderFor(node)
             .takeoverDelay(sole != null ? Duration.ZERO : takeoverDelay)

@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.request;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.node.FeatureNode;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
 import io.memberlist.spring.request.ClusterRequestHandler;
 import io.memberlist.spring.request.ClusterRequests;
@@ -41,13 +42,13 @@ public final class MemberlistRequestsAutoConfiguration {
 
   @Bean
   NodeRequests memberlistNodeRequests(
-      Memberlist memberlist, ConfigurableApplicationContext context) {
+      FeatureNode features, ConfigurableApplicationContext context) {
     var properties =
         Binder.get(context.getEnvironment())
             .bindOrCreate("memberlist.requests", MemberlistRequestsProperties.class);
     var ownership = SingletonSupplier.of(() -> context.getBean(NodeOwnership.class));
     return new NodeRequests(
-        memberlist,
+        features.node(),
         properties.toLimits(),
         MemberlistRequestsProperties.SETTINGS,
         application -> ownership.obtain().ownersOf(application),

@@ -11,7 +11,6 @@ import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.Traces;
-import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.request.Question;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -44,13 +43,13 @@ final class NodeRequests implements NodeUser, AutoCloseable {
   private volatile boolean answering = true;
 
   NodeRequests(
-      Memberlist memberlist,
+      Memberlist node,
       RequestLimits limits,
       Map<String, String> settings,
       Function<String, Owners> owners,
       ConfigurableApplicationContext context) {
     var environment = context.getEnvironment();
-    node = MockedNodes.orStandIn(memberlist);
+    this.node = node;
     this.limits = limits;
     payloads =
         new Payloads(
