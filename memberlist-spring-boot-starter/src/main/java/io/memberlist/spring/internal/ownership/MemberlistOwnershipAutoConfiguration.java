@@ -28,23 +28,23 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
  * Auto-configuration for dividing keys among the instances of the application. Its beans are lazy,
  * so an instance owns keys only if the application uses {@link Ownership} or listens for its event.
  */
-@Lazy
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnBean(MemberlistAutoConfiguration.class)
 @ConditionalOnSingleCandidate(Memberlist.class)
 @RegisterReflectionForBinding(MemberlistOwnershipProperties.class)
-public final class MemberlistOwnershipAutoConfiguration {
+public final class MemberlistOwnershipAutoConfiguration implements SmartInitializingSingleton {
 
-  MemberlistOwnershipAutoConfiguration() {}
+  // Transient, so that a JSON mapper that reads fields does not reach the encryption keys.
+  private final transient ConfigurableApplicationContext context;
 
-  /**
-   * Creates the lazy ownership beans at startup if the application listens for ownership changes.
-   */
-  @Bean
-  @Lazy(false)
-  static SmartInitializingSingleton memberlistOwnershipListeners(
-      ConfigurableApplicationContext context) {
-    return () -> OwnershipListeners.createOwnershipIfAny(context);
+  MemberlistOwnershipAutoConfiguration(ConfigurableApplicationContext context) {
+    this.context = context;
+  }
+
+  /** Creates the lazy ownership beans at startup if the application listens for their changes. */
+  @Override
+  public void afterSingletonsInstantiated() {
+    OwnershipListeners.createOwnershipIfAny(context);
   }
 
   /**
@@ -52,6 +52,7 @@ public final class MemberlistOwnershipAutoConfiguration {
    * the order of their definitions, so the coordinator's wrapper lies around this one.
    */
   @Bean
+  @Lazy
   static SchedulingConfigurer memberlistFirstRuns(ConfigurableListableBeanFactory beans) {
     return tasks -> {
       var scheduler = tasks.getScheduler();
@@ -63,11 +64,9 @@ public final class MemberlistOwnershipAutoConfiguration {
   }
 
   @Bean(NodeOwnership.BEAN_NAME)
+  @Lazy
   NodeOwnership memberlistNodeOwnership(
-      FeatureNode features,
-      MemberlistDiscoveryProperties discovery,
-      InstanceState state,
-      ConfigurableApplicationContext context) {
+      FeatureNode features, MemberlistDiscoveryProperties discovery, InstanceState state) {
     var properties =
         Binder.get(context.getEnvironment())
             .bindOrCreate("memberlist.ownership", MemberlistOwnershipProperties.class);
@@ -83,6 +82,7 @@ public final class MemberlistOwnershipAutoConfiguration {
   }
 
   @Bean(destroyMethod = "")
+  @Lazy
   @ConditionalOnMissingBean
   Ownership memberlistOwnership(NodeOwnership node) {
     return node.takePart();

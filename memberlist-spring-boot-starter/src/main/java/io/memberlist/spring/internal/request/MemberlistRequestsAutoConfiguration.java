@@ -21,28 +21,28 @@ import org.springframework.util.function.SingletonSupplier;
  * Auto-configuration for requests. The beans that send and answer them are created only if
  * something asks for {@link ClusterRequests} or has a {@link ClusterRequestHandler}.
  */
-@Lazy
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnBean(MemberlistAutoConfiguration.class)
 @ConditionalOnSingleCandidate(Memberlist.class)
 @RegisterReflectionForBinding(MemberlistRequestsProperties.class)
-public final class MemberlistRequestsAutoConfiguration {
+public final class MemberlistRequestsAutoConfiguration implements SmartInitializingSingleton {
 
-  MemberlistRequestsAutoConfiguration() {}
+  // Transient, so that a JSON mapper that reads fields does not reach the encryption keys.
+  private final transient ConfigurableApplicationContext context;
 
-  /**
-   * Creates the lazy request beans at startup if the application has a handler. This is the only
-   * eager bean here.
-   */
-  @Bean
-  @Lazy(false)
-  static SmartInitializingSingleton memberlistHandlerScan(ConfigurableApplicationContext context) {
-    return () -> HandlerSearch.registerHandlersIfAny(context);
+  MemberlistRequestsAutoConfiguration(ConfigurableApplicationContext context) {
+    this.context = context;
+  }
+
+  /** Creates the lazy request beans at startup if the application has a handler. */
+  @Override
+  public void afterSingletonsInstantiated() {
+    HandlerSearch.registerHandlersIfAny(context);
   }
 
   @Bean
-  NodeRequests memberlistNodeRequests(
-      FeatureNode features, ConfigurableApplicationContext context) {
+  @Lazy
+  NodeRequests memberlistNodeRequests(FeatureNode features) {
     var properties =
         Binder.get(context.getEnvironment())
             .bindOrCreate("memberlist.requests", MemberlistRequestsProperties.class);
@@ -56,6 +56,7 @@ public final class MemberlistRequestsAutoConfiguration {
   }
 
   @Bean
+  @Lazy
   ClusterRequests memberlistClusterRequests(NodeRequests node) {
     return new RequestSender(node, node.limits().timeout());
   }

@@ -53,6 +53,7 @@ class HandlersTest {
         context -> {
           assertThat(context.getBeanFactory().getSingletonNames())
               .contains("memberlist")
+              .filteredOn(name -> !name.endsWith("AutoConfiguration")) // the scan
               .noneMatch(name -> name.contains("Requests"));
           // A name that is in use cannot be opened.
           context.getBean(Memberlist.class).channel("memberlist.requests", (from, bytes) -> {});
