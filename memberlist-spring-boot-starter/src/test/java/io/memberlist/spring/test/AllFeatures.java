@@ -29,6 +29,17 @@ public final class AllFeatures {
 
   public static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";
 
+  public static final List<String> PROPERTIES =
+      List.of(
+          "spring.application.name=shop",
+          "spring.cloud.bus.enabled=true",
+          "memberlist.secret-key=" + KEY,
+          "memberlist.cache-eviction.enabled=true",
+          "memberlist.encryption.rotation.enabled=true",
+          "memberlist.join.jdbc.enabled=true",
+          "memberlist.ui.enabled=true",
+          "memberlist.websocket.enabled=true");
+
   private AllFeatures() {}
 
   @ClusterEvent("all-features-sold")
@@ -108,17 +119,7 @@ public final class AllFeatures {
 
   /** Starts it with a further configuration class and further properties. */
   public static TestApplication start(Class<?> configuration, String... properties) {
-    var all =
-        new ArrayList<>(
-            List.of(
-                "spring.application.name=shop",
-                "spring.cloud.bus.enabled=true",
-                "memberlist.secret-key=" + KEY,
-                "memberlist.cache-eviction.enabled=true",
-                "memberlist.encryption.rotation.enabled=true",
-                "memberlist.join.jdbc.enabled=true",
-                "memberlist.ui.enabled=true",
-                "memberlist.websocket.enabled=true"));
+    var all = new ArrayList<>(PROPERTIES);
     all.addAll(List.of(properties));
     return TestApplication.start(List.of(Beans.class, configuration), all.toArray(String[]::new));
   }

@@ -116,7 +116,8 @@ public final class AotBuild {
     }
   }
 
-  private void compile() throws IOException {
+  /** Compiles the generated code, and fails if it does not compile. */
+  public void compile() throws IOException {
     Files.createDirectories(classes);
     var arguments =
         new ArrayList<>(List.of("-d", classes.toString(), "-proc:none", "-nowarn", "-Xlint:none"));

@@ -23,9 +23,10 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * Configures the context that Spring Cloud creates for each service. It is not a
- * {@code @Configuration}, so that no component scan picks it up.
+ * {@code @Configuration}, so that no component scan picks it up. It is public, because code that is
+ * generated ahead of time names it in a package of Spring Cloud.
  */
-class MemberlistLoadBalancerClientConfiguration {
+public class MemberlistLoadBalancerClientConfiguration {
 
   private static final String CONFIGURATIONS = "configurations";
   private static final String ZONE = "zone-preference";
