@@ -24,8 +24,11 @@ import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.env.Environment;
 
-/** Starts the node and its join, restarts it after a failure, and leaves the cluster. */
-final class JoiningLifecycle extends MemberlistLifecycle implements BeanFactoryAware {
+/**
+ * Starts the node and its join, restarts it after a failure, and leaves the cluster. It is not
+ * final, because an application's aspect may select it.
+ */
+class JoiningLifecycle extends MemberlistLifecycle implements BeanFactoryAware {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 

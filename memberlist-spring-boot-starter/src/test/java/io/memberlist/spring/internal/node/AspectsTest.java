@@ -2,6 +2,8 @@ package io.memberlist.spring.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.Memberlist;
+import io.memberlist.spring.autoconfigure.MemberlistLifecycle;
 import io.memberlist.spring.test.AllFeatures;
 import io.memberlist.spring.test.TestApplication;
 import java.lang.reflect.Method;
@@ -11,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
@@ -109,6 +112,23 @@ class AspectsTest {
         TestApplication.startWithoutWeb(
             List.of(RefreshAspect.class, WarmUp.class), "memberlist.enabled=" + starter)) {
       assertThat(application.context().getBean(Aspect.class).called).contains("WarmUp");
+    }
+  }
+
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  @SuppressWarnings("serial")
+  static class LifecycleAspect extends Aspect {
+    @Override
+    public boolean matches(Method method, Class<?> type) {
+      return MemberlistLifecycle.class.isAssignableFrom(type);
+    }
+  }
+
+  @Test
+  void anAspectMaySelectTheLifecycleOfTheNode() {
+    try (var application = TestApplication.startWithoutWeb(List.of(LifecycleAspect.class))) {
+      assertThat(application.context().getBean(Aspect.class).called).isNotEmpty();
+      assertThat(application.memberlist().status()).isEqualTo(Memberlist.Status.RUNNING);
     }
   }
 }
