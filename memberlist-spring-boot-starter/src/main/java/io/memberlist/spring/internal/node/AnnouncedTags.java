@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** Keeps the application's tags beside the starter's, and makes the node's metadata of them. */
-public final class AnnouncedTags extends NodeTags {
+public final class AnnouncedTags {
 
   private static final int MAX_BYTES = 512;
   private static final int TAGS_IN_MESSAGE = 3;
@@ -65,12 +65,11 @@ public final class AnnouncedTags extends NodeTags {
   }
 
   private static void requireNotReserved(String name) {
-    if (name.startsWith(RESERVED)) {
+    if (name.startsWith(NodeTags.RESERVED)) {
       throw new NodeMetadataException("Tag '" + name + "' is reserved.", 0, MAX_BYTES);
     }
   }
 
-  @Override
   public synchronized @Nullable String put(String name, String value) {
     Objects.requireNonNull(
         value, () -> "Tag '" + name + "' needs a value; call remove to drop it.");
@@ -81,9 +80,8 @@ public final class AnnouncedTags extends NodeTags {
     return before;
   }
 
-  @Override
   public synchronized @Nullable String remove(String name) {
-    if (!name.startsWith(RESERVED)) {
+    if (!name.startsWith(NodeTags.RESERVED)) {
       optional.remove(name);
     }
     var before = application.remove(name);
@@ -193,18 +191,16 @@ public final class AnnouncedTags extends NodeTags {
     encode(tags, MAX_BYTES);
   }
 
-  @Override
   public synchronized Map<String, String> application() {
     return new LinkedHashMap<>(application);
   }
 
-  @Override
   public synchronized Map<String, String> all() {
     var all = new LinkedHashMap<>(starter);
     all.putAll(application);
     // The starter's optional tags get room first, because calls depend on them.
     optional.entrySet().stream()
-        .sorted(Comparator.comparing(tag -> !tag.getKey().startsWith(RESERVED)))
+        .sorted(Comparator.comparing(tag -> !tag.getKey().startsWith(NodeTags.RESERVED)))
         .forEachOrdered(tag -> putIfRoom(all, tag.getKey(), tag.getValue()));
     // Instances that name no application recognise each other by the names of their tags.
     if (life != null && starter.containsKey(ServiceTags.APP)) {

@@ -9,6 +9,7 @@ import io.memberlist.join.PeersFile;
 import io.memberlist.spring.autoconfigure.MemberlistConfigCustomizer;
 import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.internal.CheckedProperties;
 import io.memberlist.spring.internal.ConditionalOnFile;
 import io.memberlist.spring.internal.ConditionalOnFile.OnFile;
@@ -72,8 +73,14 @@ public final class MemberlistNodeConfiguration {
   }
 
   @Bean
-  AnnouncedTags memberlistNodeTags(MemberlistProperties properties) {
+  AnnouncedTags memberlistAnnouncedTags(MemberlistProperties properties) {
     return new AnnouncedTags(properties.getTags());
+  }
+
+  @Bean
+  @Lazy
+  NodeTags memberlistNodeTags(AnnouncedTags tags) {
+    return new ApplicationTags(tags);
   }
 
   @Bean
