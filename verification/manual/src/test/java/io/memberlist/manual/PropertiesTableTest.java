@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,7 +23,6 @@ class PropertiesTableTest {
   private static final String PAGE = "configuration.md";
   private static final String BEGIN = "<!-- properties: begin -->\n";
   private static final String END = "<!-- properties: end -->";
-  private static final String EARLIEST_RELEASES = "For clusters with the earliest releases";
   private static final Pattern DEFAULT = Pattern.compile("(?s)(.*?)\\s*Default: (.+?)\\.?");
 
   /** What stands in the rows: default and meaning. */
@@ -85,14 +83,11 @@ class PropertiesTableTest {
 
   /** A heading for each group, so that a search and a link find it. */
   private static String table() throws IOException {
-    var groups =
-        new TreeMap<String, Map<String, Property>>(
-            Comparator.<String, Boolean>comparing(EARLIEST_RELEASES::equals)
-                .thenComparing(Comparator.naturalOrder()));
+    var groups = new TreeMap<String, Map<String, Property>>();
     for (var metadata : properties()) {
       var name = metadata.get("name").toString();
       var property = Property.of(metadata);
-      groups.computeIfAbsent(group(name, property), key -> new TreeMap<>()).put(name, property);
+      groups.computeIfAbsent(group(name), key -> new TreeMap<>()).put(name, property);
     }
     var text = new StringBuilder();
     groups.forEach(
@@ -110,10 +105,7 @@ class PropertiesTableTest {
   }
 
   /** Returns the heading under which a property is listed. */
-  private static String group(String name, Property property) {
-    if (property.meaning.contains("earliest releases")) {
-      return EARLIEST_RELEASES;
-    }
+  private static String group(String name) {
     return name.startsWith("management.")
         ? "Switches of Spring Boot"
         : name.substring(0, name.lastIndexOf('.')).replace(".retry", "");
