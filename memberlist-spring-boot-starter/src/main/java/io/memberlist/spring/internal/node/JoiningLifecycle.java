@@ -154,15 +154,7 @@ class JoiningLifecycle extends MemberlistLifecycle implements BeanFactoryAware {
     return new EventDelegate() {
       @Override
       public void notifyLeave(Node node) {
-        lifecycle.ifUnique(
-            bean -> {
-              // Check the status too: a node that is renamed after a name conflict also reports
-              // a leave, for its old name, but goes on running.
-              if (node.name().equals(bean.memberlist.config().name())
-                  && bean.memberlist.status() != Memberlist.Status.RUNNING) {
-                bean.left = true;
-              }
-            });
+        lifecycle.ifUnique(bean -> bean.onLeave(node));
       }
 
       @Override
@@ -172,8 +164,20 @@ class JoiningLifecycle extends MemberlistLifecycle implements BeanFactoryAware {
     };
   }
 
+  /**
+   * Notes this node's own leave. Like the next method, it is not private: a proxy must pass it on.
+   */
+  void onLeave(Node node) {
+    // Check the status too: a node that is renamed after a name conflict also reports a leave, for
+    // its old name, but goes on running.
+    if (node.name().equals(memberlist.config().name())
+        && memberlist.status() != Memberlist.Status.RUNNING) {
+      left = true;
+    }
+  }
+
   /** Restarts the failed node, unless it had left, is being stopped, or restarts are disabled. */
-  private void onFailure() {
+  void onFailure() {
     cancelJoin();
     if (running && !left && properties.isRestart()) {
       restarter.restart();

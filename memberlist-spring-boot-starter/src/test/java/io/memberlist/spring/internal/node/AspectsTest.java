@@ -7,6 +7,7 @@ import io.memberlist.spring.autoconfigure.MemberlistLifecycle;
 import io.memberlist.spring.test.AllFeatures;
 import io.memberlist.spring.test.TestApplication;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
@@ -22,6 +24,8 @@ import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Role;
 import org.springframework.context.event.ContextRefreshedEvent;
@@ -125,10 +129,13 @@ class AspectsTest {
   }
 
   @Test
-  void anAspectMaySelectTheLifecycleOfTheNode() {
+  @ExtendWith(OutputCaptureExtension.class)
+  void anAspectMaySelectTheLifecycleOfTheNode(CapturedOutput output) {
     try (var application = TestApplication.startWithoutWeb(List.of(LifecycleAspect.class))) {
       assertThat(application.context().getBean(Aspect.class).called).isNotEmpty();
       assertThat(application.memberlist().status()).isEqualTo(Memberlist.Status.RUNNING);
+      application.memberlist().leave(Duration.ofSeconds(5));
     }
+    assertThat(output).doesNotContain("NullPointerException");
   }
 }
