@@ -121,9 +121,10 @@ public final class MemberlistNodeConfiguration {
     return new Exposure(context, properties, seeds);
   }
 
-  /** Is lazy, because an application with several nodes of its own has no features. */
+  /** Is absent beside several nodes without a primary one, as the features are. */
   @Bean
   @Lazy
+  @ConditionalOnSingleCandidate(Memberlist.class)
   FeatureNode memberlistFeatureNode(Memberlist memberlist) {
     return new FeatureNode(memberlist);
   }

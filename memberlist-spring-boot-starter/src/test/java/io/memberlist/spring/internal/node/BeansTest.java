@@ -337,6 +337,13 @@ class BeansTest {
         .run(context -> assertThat(context).hasSingleBean(MemberlistEventPublisher.class));
   }
 
+  @Test
+  void everyBeanCanBeCreatedBesideSeveralMemberlists() {
+    runner()
+        .withUserConfiguration(TwoMemberlists.class)
+        .run(context -> assertThat(context.getBeanDefinitionNames()).allSatisfy(context::getBean));
+  }
+
   static class OwnPublisher extends MemberlistEventPublisher {
     OwnPublisher(
         ObjectProvider<Memberlist> memberlist,
