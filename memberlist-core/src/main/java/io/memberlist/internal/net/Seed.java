@@ -175,8 +175,11 @@ public record Seed(@Nullable String nodeName, String host, int port, boolean ser
     return host;
   }
 
+  /** Quotes a seed without what precedes an {@code @}, which may be a password. */
   private static IllegalArgumentException malformed(String text, String what) {
-    return new IllegalArgumentException("\"" + text + "\" " + what);
+    int at = text.lastIndexOf('@');
+    var shown = at < 0 ? text : "..." + text.substring(at);
+    return new IllegalArgumentException("\"" + shown + "\" " + what);
   }
 
   /** Returns whether the host is well-formed enough for a resolver to know it. */

@@ -166,4 +166,12 @@ class SeedTest {
     assertThatThrownBy(() -> Seed.parse("srv+", DEFAULT_PORT))
         .isInstanceOf(IllegalArgumentException.class);
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"me:secret@host", "me:secret@host:7946", "https://me:secret@host:x"})
+  void anErrorShowsNoPassword(String text) {
+    assertThatThrownBy(() -> Seed.parse(text, 7946))
+        .hasMessageContaining("@host")
+        .hasMessageNotContaining("secret");
+  }
 }
