@@ -2,10 +2,12 @@ package io.memberlist.cluster.internal.eviction;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
 import io.memberlist.metrics.Metric;
+import io.memberlist.test.Notice;
 import io.memberlist.test.VirtualCluster;
 import io.memberlist.test.VirtualNode;
 import java.time.Duration;
@@ -114,8 +116,17 @@ class EvictionCostTest {
       fleet.outage(ofSeconds(3));
       fleet.cluster.advance(ofSeconds(30));
 
+      // Gossip may declare a member dead after the outage, and then its loss needs a clear too.
+      var failed =
+          fleet.cluster.history().of(Notice.Kind.FAILED).all().stream()
+              .map(notice -> "prices: " + notice.subject().name() + " ")
+              .collect(toSet());
+      assertThat(failed).as("seed %d", SEED).hasSizeLessThan(2);
       for (var process : fleet.processes.values()) {
-        assertThat(process.clears).filteredOn(c -> c.startsWith("prices")).hasSizeLessThan(2);
+        assertThat(process.clears)
+            .as("seed %d", SEED)
+            .filteredOn(c -> c.startsWith("prices") && failed.stream().noneMatch(c::startsWith))
+            .hasSizeLessThan(2);
       }
     }
   }
