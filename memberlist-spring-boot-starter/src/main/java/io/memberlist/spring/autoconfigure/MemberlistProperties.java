@@ -230,7 +230,9 @@ public class MemberlistProperties extends MemberlistConfigProperties {
      */
     private List<String> seeds = new ArrayList<>();
 
-    private List<String> typedSeeds = List.of();
+    // Not named like its accessor. Spring would take the pair for a property, which a refresh
+    // then fails to reset.
+    private List<String> seedsAsTyped = List.of();
 
     /**
      * Whether startup waits for the first successful join, and fails without one. A node that is
@@ -258,7 +260,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
     }
 
     public void setSeeds(List<String> seeds) {
-      this.typedSeeds = List.copyOf(seeds);
+      this.seedsAsTyped = List.copyOf(seeds);
       this.seeds = new ArrayList<>(SettingText.seeds(seeds));
     }
 
@@ -267,7 +269,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
      * original index.
      */
     public List<String> typedSeeds() {
-      return typedSeeds;
+      return seedsAsTyped;
     }
 
     public boolean isFailFast() {

@@ -126,6 +126,13 @@ class RefreshWarningTest {
   }
 
   @Test
+  void springCloudCanResetEveryPropertyOfAnInstanceWithoutSeeds() throws IOException {
+    refresh();
+
+    assertThat(output).doesNotContain("Cannot reset property");
+  }
+
+  @Test
   void anEventWithoutKeysIsAccepted() {
     var context = application.context();
 
