@@ -154,6 +154,17 @@ class CopiesTest {
 
   @ParameterizedTest
   @EnumSource
+  void norIsTheFirstObjectThatIsEverPutBack(Kind kind) {
+    start(kind);
+    b.user("ann");
+
+    logIn(b, () -> change("users", "ann"));
+
+    assertThat(b.user("ann")).isEqualTo("new");
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void aCachedNullIsNoMiss(Kind kind) {
     start(kind);
     for (var each : List.of(a, b)) {

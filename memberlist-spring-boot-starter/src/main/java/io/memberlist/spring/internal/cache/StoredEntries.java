@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.cache;
 import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
@@ -15,12 +16,15 @@ import org.springframework.cache.support.NullValue;
  * value that the thread has last read or put stands for it, until that key is changed.
  *
  * <p>That hit also shows whether a put brings back an evicted object. To keep other hits cheap, a
- * map or Caffeine notes hits only once an object has been put back. Thread-safe.
+ * map or Caffeine stops noting hits after the first few, until an object is put back. Thread-safe.
  */
 final class StoredEntries {
 
   /** Stands for the moment of a hit that is not noted, or of a put. No eviction is later. */
   private static final long UNREAD = Long.MAX_VALUE;
+
+  /** How many hits are noted to find out whether the application puts objects back. */
+  private static final int FIRST_HITS = 10_000;
 
   private static final class Hit extends WeakReference<Object> {
     final Object key;
@@ -39,7 +43,8 @@ final class StoredEntries {
   private final Supplier<Misses> misses;
   private final boolean local;
   private final @Nullable Map<?, ?> values;
-  private volatile boolean notesHits;
+  private final AtomicInteger firstHitsLeft = new AtomicInteger(FIRST_HITS);
+  private volatile boolean notesAllHits;
 
   @SuppressWarnings("ThreadLocalUsage") // Each cache has its own.
   private final ThreadLocal<@Nullable Hit> lastHit = new ThreadLocal<>();
@@ -50,23 +55,30 @@ final class StoredEntries {
     local = Stores.isLocal(store);
     boolean copies = store instanceof ConcurrentMapCache map && map.isStoreByValue();
     values = local && !copies ? Stores.entries(store) : null;
-    notesHits = values == null;
+    notesAllHits = values == null;
+  }
+
+  private boolean notesHits() {
+    return notesAllHits || firstHitsLeft.get() > 0;
   }
 
   /** Returns the moment to pass to {@link #hit}. Call it before the read. */
   long moment() {
-    return notesHits ? misses.get().applied() : UNREAD;
+    return notesHits() ? misses.get().applied() : UNREAD;
   }
 
   void hit(Object key, @Nullable Object value, long moment) {
-    if (notesHits) {
+    if (notesHits()) {
+      if (!notesAllHits && moment != UNREAD) {
+        firstHitsLeft.decrementAndGet();
+      }
       lastHit.set(new Hit(key, stored(value), misses.get().version(key), moment));
     }
   }
 
   /** Returns the moment at which this thread's last hit has read that very object, if it has. */
   OptionalLong readAt(Object key, @Nullable Object value) {
-    var hit = notesHits ? lastHit.get() : null;
+    var hit = notesHits() ? lastHit.get() : null;
     return hit != null && hit.refersTo(stored(value)) && hit.key.equals(key)
         ? OptionalLong.of(hit.moment)
         : OptionalLong.empty();
@@ -78,7 +90,7 @@ final class StoredEntries {
 
   /** Returns the entry that this thread is about to replace with the value. */
   Copies.Entry replacedBy(Object key, @Nullable Object replacement) {
-    var hit = notesHits ? lastHit.get() : null;
+    var hit = notesHits() ? lastHit.get() : null;
     boolean wasRead = hit != null && hit.key.equals(key);
     var read =
         hit != null && wasRead && hit.version == misses.get().version(key) ? hit.get() : null;
@@ -94,8 +106,8 @@ final class StoredEntries {
       public boolean holds(@Nullable Object value) {
         boolean holds =
             values == null ? read == stored(value) && exists() : values.get(key) == stored(value);
-        if (holds && !notesHits) {
-          notesHits = true;
+        if (holds && !notesAllHits) {
+          notesAllHits = true;
         }
         return holds;
       }
