@@ -223,6 +223,7 @@ public final class CacheEvictions
     channel = EvictionChannel.open(node, liveCaches, peers, outbox, new Listener(events, notices));
     if (events != null) {
       events.orderAfter(channel);
+      events.sendAfter(repeats);
     }
     if (listeners instanceof ConfigurableApplicationContext context) {
       context.addApplicationListener(startup);

@@ -69,7 +69,7 @@ final class EvictingMethods extends StaticMethodMatcherPointcutAdvisor {
     var type = target == null ? null : AopUtils.getTargetClass(target);
     var call = EvictingCall.begin(ClassUtils.getQualifiedMethodName(invocation.getMethod(), type));
     try {
-      return invocation.proceed();
+      return call.returning(invocation.proceed(), invocation.getMethod().getReturnType());
     } finally {
       call.end();
     }

@@ -14,6 +14,7 @@ import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
 import io.memberlist.spring.internal.status.EventBacklog;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.internal.status.NodeStart;
+import io.memberlist.spring.internal.transaction.CommitRepeats;
 import io.memberlist.spring.internal.transaction.TransactionManagers;
 import io.memberlist.spring.internal.transaction.Transactions;
 import io.micrometer.observation.Observation;
@@ -55,6 +56,7 @@ public final class ClusterEvents
   private final EventWriter writer;
   private final EventChannel.Parts parts;
   private final EventConnection connection;
+  private volatile @Nullable CommitRepeats repeats;
 
   /**
    * Creates an instance without sending or receiving anything.
@@ -240,6 +242,15 @@ public final class ClusterEvents
    */
   public void orderAfter(EvictionChannel evictions) {
     connection.orderAfter(evictions);
+  }
+
+  /** Makes the reactive publisher send these repeats of evictions before its events. */
+  public void sendAfter(CommitRepeats repeats) {
+    this.repeats = repeats;
+  }
+
+  @Nullable CommitRepeats repeats() {
+    return repeats;
   }
 
   public void warnOfOvertaking(String sender) {

@@ -32,7 +32,11 @@ record ReactiveEvents(ClusterEvents events, String target, @Nullable String memb
                   .map(Observation.class::cast);
           var prepared = events.prepare(event, target, member, parent.orElse(null));
           SubscriberTransactions.afterCommit(
-              context, prepared.send(), prepared.inDoubt(), prepared.commitFailed());
+              context,
+              events.repeats(),
+              prepared.send(),
+              prepared.inDoubt(),
+              prepared.commitFailed());
           return Mono.just(prepared.id());
         });
   }

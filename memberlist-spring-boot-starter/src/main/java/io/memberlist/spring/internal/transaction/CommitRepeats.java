@@ -39,6 +39,10 @@ public final class CommitRepeats implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
   private static final long PAUSE_MILLIS = 50;
+
+  /** Each commit repeats the evictions of all that overlap it, so early repeats need a bound. */
+  static final int MOST_EARLY_REPEATS = 250;
+
   private static final long NONE = Long.MAX_VALUE;
 
   /**
@@ -64,6 +68,11 @@ public final class CommitRepeats implements AutoCloseable {
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   private long dueAfter = NONE;
+
+  /** The repeats that have been sent ahead of cluster events since the timer last ran. */
+  private int earlyRepeats;
+
+  private boolean loggedBound;
   private boolean pausing;
   private boolean scheduled;
   private boolean closed;
@@ -160,9 +169,41 @@ public final class CommitRepeats implements AutoCloseable {
     send(batch);
   }
 
+  /**
+   * Sends the repeats that a cluster event must follow, without waiting for the pause.
+   *
+   * @param inCommit whether the event's own transaction has just committed. Spring tells the
+   *     listener of that only later, so all commits in progress are repeated now, and again then.
+   */
+  synchronized void sendBeforeEvent(boolean inCommit) {
+    long after = dueAfter;
+    if (inCommit) {
+      for (var commit : committing.values()) {
+        after = Math.min(after, commit.begunAt);
+      }
+    }
+    if (after == NONE) {
+      return;
+    }
+    if (earlyRepeats < MOST_EARLY_REPEATS) {
+      var batch = remembered.since(after);
+      earlyRepeats += batch.size();
+      dueAfter = NONE;
+      send(batch); // Under the lock, so that no other event finds nothing due and goes first.
+    } else if (!loggedBound) {
+      loggedBound = true;
+      log.warn(
+          "Reactive transactions repeat more than {} cache evictions in {} ms, so their cluster"
+              + " events may arrive before those repeats. Put new values into the events",
+          MOST_EARLY_REPEATS,
+          PAUSE_MILLIS);
+    }
+  }
+
   private void endPause() {
     List<Eviction> batch;
     synchronized (this) {
+      earlyRepeats = 0;
       scheduled = false;
       batch = takeBatch();
     }

@@ -12,6 +12,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 public final class EvictingCall {
 
+  private static final boolean REACTIVE =
+      Transactions.PRESENT && Transactions.isPresent("reactor.core.publisher.Mono");
   private static final ThreadLocal<@Nullable EvictingCall> CURRENT = new ThreadLocal<>();
 
   private final String transaction;
@@ -32,6 +34,16 @@ public final class EvictingCall {
     var call = new EvictingCall(method);
     CURRENT.set(call);
     return call;
+  }
+
+  /**
+   * Returns what the method should return. A {@code Mono} or {@code Flux} commits and evicts only
+   * when it is subscribed to, so it is made to hold the events until its own end.
+   *
+   * @param type the method's return type
+   */
+  public @Nullable Object returning(@Nullable Object result, Class<?> type) {
+    return REACTIVE ? SubscriberTransactions.holdUntilEnd(result, type, transaction) : result;
   }
 
   /** Runs a task now, or holds it until an enclosing call has performed its evictions. */

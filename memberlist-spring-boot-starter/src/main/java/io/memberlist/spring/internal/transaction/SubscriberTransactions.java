@@ -2,10 +2,12 @@ package io.memberlist.spring.internal.transaction;
 
 import io.memberlist.spring.internal.transaction.HeldTasks.Kind;
 import io.memberlist.spring.internal.transaction.HeldTasks.Task;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronization;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
@@ -17,27 +19,74 @@ public final class SubscriberTransactions {
   /**
    * Like {@link Transactions#afterCommit}, for the context's transaction. Falls back to that method
    * if there is none.
+   *
+   * @param repeats the evictions to send first, or null if no caches are shared
    */
   public static void afterCommit(
-      ContextView context, Runnable committed, Runnable inDoubt, Runnable commitFailed) {
-    var tasks = Transactions.PRESENT ? tasksIn(context) : null;
-    if (tasks == null) {
+      ContextView context,
+      @Nullable CommitRepeats repeats,
+      Runnable committed,
+      Runnable inDoubt,
+      Runnable commitFailed) {
+    var own = Transactions.PRESENT ? Synchronization.in(context) : null;
+    if (own == null) {
+      if (repeats != null) {
+        repeats.sendBeforeEvent(false);
+      }
       Transactions.afterCommit(committed, inDoubt, commitFailed);
     } else {
-      tasks.add(new Task(committed, inDoubt, commitFailed, Kind.ORDINARY));
+      Runnable inOrder = () -> own.runAfterEvictions(committed, repeats, context);
+      own.tasks.add(new Task(inOrder, inDoubt, commitFailed, Kind.ORDINARY));
     }
+  }
+
+  /** The key under which a subscriber's context has the tasks that wait for a method's end. */
+  private record Call(@Nullable String method) {}
+
+  /**
+   * Like {@link EvictingCall}, for a method that has returned a {@code Mono} or {@code Flux}.
+   * Returns what to hand to the caller instead of that result.
+   */
+  static @Nullable Object holdUntilEnd(@Nullable Object result, Class<?> type, String method) {
+    if (result instanceof Mono<?> mono && type.isAssignableFrom(Mono.class)) {
+      return Mono.using(
+          HeldTasks::new,
+          held -> mono.contextWrite(all -> all.put(new Call(method), held)),
+          SubscriberTransactions::release);
+    }
+    if (result instanceof Flux<?> flux && type.isAssignableFrom(Flux.class)) {
+      return Flux.using(
+          HeldTasks::new,
+          held -> flux.contextWrite(all -> all.put(new Call(method), held)),
+          SubscriberTransactions::release);
+    }
+    return result;
+  }
+
+  private static void release(HeldTasks held) {
+    held.complete(TransactionSynchronization.STATUS_COMMITTED);
   }
 
   /** Returns the tasks of the context's transaction, or null if it has none. Needs spring-tx. */
   static @Nullable HeldTasks tasksIn(ContextView context) {
-    return Synchronization.tasksIn(context);
+    var own = Synchronization.in(context);
+    return own == null ? null : own.tasks;
   }
 
   /** Loaded only if spring-tx is present. */
-  private record Synchronization(HeldTasks tasks)
+  private static final class Synchronization
       implements TransactionSynchronization, PriorityOrdered {
 
-    static @Nullable HeldTasks tasksIn(ContextView context) {
+    private final HeldTasks tasks = new HeldTasks();
+    private final TransactionContext transaction;
+    private final AtomicBoolean repeated = new AtomicBoolean();
+    private volatile boolean onlyCallback;
+
+    private Synchronization(TransactionContext transaction) {
+      this.transaction = transaction;
+    }
+
+    static @Nullable Synchronization in(ContextView context) {
       if (!context.hasKey(TransactionContext.class)) {
         return null;
       }
@@ -51,12 +100,28 @@ public final class SubscriberTransactions {
         }
         for (var each : all) {
           if (each instanceof Synchronization own) {
-            return own.tasks;
+            return own;
           }
         }
-        var own = new Synchronization(new HeldTasks());
+        var own = new Synchronization(transaction);
         all.add(own);
-        return own.tasks;
+        return own;
+      }
+    }
+
+    /**
+     * Runs a task of the committed transaction after its evictions. It waits for those of the
+     * method's annotations only if there is no other callback, whose events would overtake it.
+     */
+    void runAfterEvictions(Runnable task, @Nullable CommitRepeats repeats, ContextView context) {
+      if (repeats != null && !repeated.getAndSet(true)) {
+        repeats.sendBeforeEvent(true);
+      }
+      var call = new Call(transaction.getCurrentTransactionName());
+      if (onlyCallback && context.hasKey(call)) {
+        context.<HeldTasks>get(call).add(new Task(task, task, task, Kind.FOREIGN));
+      } else {
+        task.run();
       }
     }
 
@@ -72,6 +137,16 @@ public final class SubscriberTransactions {
     @Override
     public Mono<Void> beforeCommit(boolean readOnly) {
       return Mono.fromRunnable(tasks::beforeCommit);
+    }
+
+    /**
+     * Counts the callbacks now, because Spring forgets them before it calls {@code afterCommit}.
+     */
+    @Override
+    public Mono<Void> beforeCompletion() {
+      var callbacks = transaction.getSynchronizations();
+      onlyCallback = callbacks != null && callbacks.size() == 1;
+      return Mono.empty();
     }
 
     /**

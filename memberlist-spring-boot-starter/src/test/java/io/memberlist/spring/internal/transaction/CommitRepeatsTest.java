@@ -10,6 +10,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.transaction.reactive.TransactionSynchronization;
@@ -83,6 +85,54 @@ class CommitRepeatsTest {
     timer.remove().run();
 
     assertThat(repeated).hasSize(2);
+  }
+
+  private Mono<?> publish() {
+    return Mono.deferContextual(
+        context -> {
+          SubscriberTransactions.afterCommit(
+              context, repeats, () -> repeated.add("event"), () -> {}, () -> {});
+          return Mono.empty();
+        });
+  }
+
+  @Test
+  void theEventsOfACommitFollowOneRepeat() {
+    var transaction = begin(publish().then(publish()));
+    remember("key");
+
+    commit(transaction);
+
+    assertThat(repeated).startsWith("key", "event", "event");
+  }
+
+  @Test
+  void anEventAfterACommitDoesNotOvertakeARepeatThatWaitsForThePause() {
+    var transactions = List.of(begin(), begin());
+    remember("key");
+    transactions.forEach(CommitRepeatsTest::commit);
+
+    publish().block();
+    timer.remove().run();
+
+    assertThat(repeated).containsExactly("key", "key", "event");
+  }
+
+  @Test
+  void eventsCauseABoundedNumberOfRepeatsInEachPause() {
+    for (int pause = 0; pause < 2; pause++) {
+      var transactions = Stream.generate(() -> begin(publish())).limit(100).toList();
+      IntStream.range(0, 50).forEach(i -> remember("key" + i));
+      repeated.clear();
+
+      transactions.forEach(CommitRepeatsTest::commit);
+
+      assertThat(repeated.get(0)).isNotEqualTo("event");
+      assertThat(repeated)
+          .filteredOn(sent -> !sent.equals("event"))
+          .hasSizeLessThanOrEqualTo(CommitRepeats.MOST_EARLY_REPEATS + 50);
+      timer.remove().run();
+    }
   }
 
   @Test
