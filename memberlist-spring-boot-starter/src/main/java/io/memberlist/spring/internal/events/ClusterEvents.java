@@ -10,18 +10,17 @@ import io.memberlist.spring.cluster.ReactiveClusterEventPublisher;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.Traces;
-import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
 import io.memberlist.spring.internal.status.EventBacklog;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.internal.status.NodeStart;
 import io.memberlist.spring.internal.transaction.CommitRepeats;
 import io.memberlist.spring.internal.transaction.TransactionManagers;
 import io.memberlist.spring.internal.transaction.Transactions;
-import io.micrometer.observation.Observation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
@@ -37,6 +36,9 @@ import org.springframework.util.function.SingletonSupplier;
 /**
  * Sends and receives this node's cluster events, on a channel. The listeners are called one at a
  * time on a worker of the node.
+ *
+ * <p>Every application has this bean, and many never see an event. So it only opens the channel,
+ * and creates what sends and receives at first use.
  */
 public final class ClusterEvents
     implements ClusterEventPublisher,
@@ -50,13 +52,14 @@ public final class ClusterEvents
   private final Supplier<List<ClusterEventCodec>> codecs;
   private final ApplicationEventPublisher publisher;
   private final ClusterEventCounts counts = new ClusterEventCounts();
-  private final EventLosses losses = new EventLosses(counts);
   private final TransactionManagers managers = new TransactionManagers();
-  private final Traces traces;
-  private final EventWriter writer;
-  private final EventChannel.Parts parts;
+  private final Supplier<EventChannel.Parts> parts;
   private final EventConnection connection;
   private volatile @Nullable CommitRepeats repeats;
+  private final Supplier<EventSender> sender;
+
+  /** The thread that creates the application's beans; null once the listeners are registered. */
+  private final AtomicReference<@Nullable Thread> starting = new AtomicReference<>();
 
   /**
    * Creates an instance without sending or receiving anything.
@@ -75,16 +78,10 @@ public final class ClusterEvents
       int maxBytes,
       boolean locally,
       ApplicationEventPublisher publisher) {
-    this(
-        memberlist,
-        types,
-        codecs,
-        maxBytes,
-        locally,
-        publisher,
-        publisher instanceof ApplicationContext context ? Traces.of(context) : Traces.OFF);
+    this(memberlist, types, codecs, maxBytes, locally, publisher, null);
   }
 
+  /** Like the public constructor. Without {@code traces}, the application's tracer is used. */
   ClusterEvents(
       Supplier<Memberlist> memberlist,
       Supplier<ClusterEventTypes> types,
@@ -92,32 +89,48 @@ public final class ClusterEvents
       int maxBytes,
       boolean locally,
       ApplicationEventPublisher publisher,
-      Traces traces) {
-    this.traces = traces;
+      @Nullable Traces traces) {
     this.types = SingletonSupplier.of(types);
     this.publisher = publisher;
     this.codecs = SingletonSupplier.of(codecs);
-    var listeners = new EventListeners(this, publisher, counts, traces);
-    var reader = new EventReader(this.types, this.codecs, listeners, counts, losses);
-    this.writer = new EventWriter(this.types, this.codecs, maxBytes);
-    this.parts =
-        new EventChannel.Parts(
-            reader,
-            listeners,
-            losses,
-            SingletonSupplier.of(this::findStart),
-            publisher instanceof ApplicationContext context
-                ? ApplicationInstances.nameIn(context.getEnvironment())
-                : null,
-            locally);
-    this.connection = new EventConnection(memberlist, parts);
+    var application =
+        publisher instanceof ApplicationContext context
+            ? ApplicationInstances.nameIn(context.getEnvironment())
+            : null;
+    parts = SingletonSupplier.of(() -> createParts(application, locally, traces));
+    connection = new EventConnection(memberlist, parts);
+    sender = SingletonSupplier.of(() -> createSender(maxBytes));
+  }
+
+  private EventChannel.Parts createParts(
+      @Nullable String application, boolean locally, @Nullable Traces given) {
+    var traces =
+        given != null
+            ? given
+            : publisher instanceof ApplicationContext context ? Traces.of(context) : Traces.OFF;
+    var losses = new EventLosses(counts);
+    var listeners = new EventListeners(this, publisher, counts, traces, starting);
+    var reader = new EventReader(types, codecs, listeners, counts, losses);
+    return new EventChannel.Parts(
+        reader,
+        listeners,
+        losses,
+        traces,
+        SingletonSupplier.of(this::findStart),
+        application,
+        locally);
+  }
+
+  private EventSender createSender(int maxBytes) {
+    var writer = new EventWriter(types, codecs, maxBytes);
+    return new EventSender(connection, parts.get(), writer, counts);
   }
 
   @Override
   public void setBeanName(String name) {
-    parts.listeners().hold();
+    starting.set(Thread.currentThread());
     if (publisher instanceof ConfigurableApplicationContext context && context.isActive()) {
-      context.addApplicationListener(new LocalOnlyWarning(parts.listeners()));
+      context.addApplicationListener(new LocalOnlyWarning(parts));
       managers.watch(context.getBeanFactory());
     }
   }
@@ -125,9 +138,9 @@ public final class ClusterEvents
   /** Opens the channel once the listeners exist, which is before the node starts. */
   @Override
   public void afterSingletonsInstantiated() {
-    parts.listeners().release();
+    starting.set(null);
     connection.tryOpen();
-    if (publisher instanceof AbstractApplicationContext context) {
+    if (Transactions.PRESENT && publisher instanceof AbstractApplicationContext context) {
       TransactionalListeners.check(context, types);
     }
   }
@@ -146,7 +159,7 @@ public final class ClusterEvents
   @Override
   public boolean awaitRoom(Duration timeout) {
     Objects.requireNonNull(timeout, "timeout");
-    return connection.channel().awaitRoom(CallerTransaction.isActive() ? Duration.ZERO : timeout);
+    return connection.channel().awaitRoom(Transactions.isActive() ? Duration.ZERO : timeout);
   }
 
   @Override
@@ -168,72 +181,13 @@ public final class ClusterEvents
 
   private String publish(Object event, String target, @Nullable String member) {
     managers.refuseReactiveCaller();
-    var prepared = prepare(event, target, member, null);
+    var prepared = sender().prepare(event, target, member, null);
     Transactions.afterCommit(prepared.send(), prepared.inDoubt(), prepared.commitFailed());
     return prepared.id();
   }
 
-  /** An encoded event, and what to do with it for each outcome of its transaction. */
-  record Prepared(String id, Runnable send, Runnable inDoubt, Runnable commitFailed) {}
-
-  Prepared prepare(
-      Object event, String target, @Nullable String member, @Nullable Observation parent) {
-    var open = connection.channel();
-    int backlogBytes = open.node().config().channelBacklogBytes();
-    var message = traced(writer.write(event, target, backlogBytes), parent);
-    var bytes = writer.encode(message, backlogBytes);
-    // Read isStartExpected before the status. It stays true until the starter has tried to start
-    // the node, so a node that is about to start is never mistaken for a stopped one.
-    if (!parts.start().get().isStartExpected()
-        && open.node().status() == Memberlist.Status.STOPPED) {
-      throw new IllegalStateException(
-          "the node is not running, so nothing can be published. Either it has been stopped, or"
-              + " it has to be started by hand, as with memberlist.auto-startup=false");
-    }
-    return new Prepared(
-        message.id().toString(),
-        () -> send(open, event, message, bytes, member),
-        () -> unsent(message, "it is unknown whether its transaction committed"),
-        () -> commitFailed(message));
-  }
-
-  /**
-   * Adds the current trace to the message now, because the transaction may end on another thread.
-   */
-  private EventMessage traced(EventMessage message, @Nullable Observation parent) {
-    var sending = traces.send(Traces.Message.EVENT, message.name(), parent);
-    sending.observation().stop();
-    return sending.trace().length == 0 ? message : message.withTrace(sending.trace());
-  }
-
-  private void send(
-      EventChannel open,
-      Object event,
-      EventMessage message,
-      byte[] bytes,
-      @Nullable String member) {
-    try {
-      open.send(event, message, bytes, member);
-    } catch (RuntimeException e) {
-      counts.count(Outcome.UNSENT, 1);
-      throw e;
-    }
-    counts.count(Outcome.PUBLISHED, 1);
-  }
-
-  private void unsent(EventMessage message, String why) {
-    losses.lost(Outcome.UNSENT, 1, "Cluster event '{}' was not sent: {}", message.name(), why);
-  }
-
-  /**
-   * Warns of a failed commit. The event does not count as lost, because most failed commits are
-   * conflicts that stored nothing.
-   */
-  private void commitFailed(EventMessage message) {
-    losses.warn(
-        "Cluster event '{}' was not sent, because its commit failed. If the connection broke, the"
-            + " database may have the change all the same",
-        message.name());
+  EventSender sender() {
+    return sender.get();
   }
 
   /**
@@ -254,6 +208,7 @@ public final class ClusterEvents
   }
 
   public void warnOfOvertaking(String sender) {
+    var losses = parts.get().losses();
     losses.warn(
         "A cluster event of {} was delivered before that instance's cache evictions had been"
             + " applied here, so its listeners may have read old entries. An event waits for them"
@@ -270,7 +225,7 @@ public final class ClusterEvents
     connection.current().ifPresent(open -> open.stopReceiving(timeout));
     try {
       // Create these lazy beans while Spring still can: the first event may come during shutdown.
-      var unused = List.of(parts.start().get(), types.get(), codecs.get());
+      var unused = List.of(parts.get().start().get(), types.get(), codecs.get());
     } catch (BeansException e) {
       // If an event is published later, that call reports the failure.
     }
@@ -304,7 +259,7 @@ public final class ClusterEvents
   @Override
   public void close() {
     connection.close();
-    parts.listeners().release();
+    starting.set(null);
   }
 
   private record Targeted(ClusterEvents events, String target, @Nullable String member)

@@ -11,6 +11,7 @@ import io.micrometer.observation.Observation;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,7 +43,7 @@ final class EventListeners {
   private final Map<Class<?>, Types> types = new ConcurrentHashMap<>();
 
   /** The thread that creates the application's beans; null once the listeners are registered. */
-  private volatile @Nullable Thread starting;
+  private final AtomicReference<@Nullable Thread> starting;
 
   private volatile boolean stopped;
 
@@ -50,23 +51,13 @@ final class EventListeners {
       Object source,
       ApplicationEventPublisher publisher,
       ClusterEventCounts counts,
-      Traces traces) {
+      Traces traces,
+      AtomicReference<@Nullable Thread> starting) {
+    this.starting = starting;
     this.traces = traces;
     this.source = source;
     this.publisher = publisher;
     this.counts = counts;
-  }
-
-  /**
-   * Blocks deliveries on other threads until {@link #release}. A node that the application starts
-   * itself may receive events before Spring has registered any {@code @EventListener}.
-   */
-  void hold() {
-    starting = Thread.currentThread();
-  }
-
-  void release() {
-    starting = null;
   }
 
   /** Stops all further calls to listeners. */
@@ -75,19 +66,19 @@ final class EventListeners {
   }
 
   /**
-   * Blocks until {@link #release} is called or the context is running. The latter covers a lazily
-   * created {@code ClusterEvents} bean, which never gets the Spring callback that calls {@code
-   * release}.
+   * Blocks until Spring has registered the listeners, because a node that the application starts
+   * itself may receive events earlier. A running context also ends the wait, since a lazily created
+   * {@link ClusterEvents} never gets Spring's callback.
    */
   private void awaitRelease() {
-    while (starting != null && starting != Thread.currentThread()) {
+    while (starting.get() != null && starting.get() != Thread.currentThread()) {
       if (publisher instanceof ConfigurableApplicationContext context
           && context.isActive()
           && !context.isRunning()
           && !Thread.currentThread().isInterrupted()) {
         LockSupport.parkNanos(POLL_NANOS);
       } else {
-        release();
+        starting.set(null);
       }
     }
   }

@@ -24,7 +24,7 @@ final class EventTypesAotProcessor implements BeanRegistrationAotProcessor {
     var name = bean.getBeanName();
     if (!name.equals(MemberlistClusterEventsAutoConfiguration.TYPES)
         || bean.resolveInstantiationDescriptor().executable().getDeclaringClass()
-            != MemberlistClusterEventsAutoConfiguration.Events.class) {
+            != MemberlistClusterEventsAutoConfiguration.class) {
       return null; // The bean is not the starter's own ClusterEventTypes.
     }
     var types = bean.getBeanFactory().getBean(name, ClusterEventTypes.class).all();

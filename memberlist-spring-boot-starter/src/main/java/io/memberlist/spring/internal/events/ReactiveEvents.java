@@ -30,7 +30,7 @@ record ReactiveEvents(ClusterEvents events, String target, @Nullable String memb
                   .getOrEmpty(OBSERVATION)
                   .filter(Observation.class::isInstance)
                   .map(Observation.class::cast);
-          var prepared = events.prepare(event, target, member, parent.orElse(null));
+          var prepared = events.sender().prepare(event, target, member, parent.orElse(null));
           SubscriberTransactions.afterCommit(
               context,
               events.repeats(),

@@ -31,9 +31,8 @@ final class TransactionalListeners {
    * transactional listener.
    */
   static void check(AbstractApplicationContext context, Supplier<ClusterEventTypes> types) {
-    if (!CallerTransaction.PRESENT
-        || context.getApplicationListeners().stream()
-            .noneMatch(listener -> listener instanceof TransactionalApplicationListener)) {
+    if (context.getApplicationListeners().stream()
+        .noneMatch(listener -> listener instanceof TransactionalApplicationListener)) {
       return;
     }
     var listeners = new HeardTypes(context).transactional();

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -162,7 +163,9 @@ class ServicesTest {
 
   /** Delivers messages of the member "a" on the calling thread. */
   private static void receive(AssertableApplicationContext context, List<byte[]> messages) {
-    var parts = (EventChannel.Parts) ReflectionTestUtils.getField(events(context), "parts");
+    var parts =
+        (EventChannel.Parts)
+            ((Supplier<?>) ReflectionTestUtils.getField(events(context), "parts")).get();
     for (var bytes : messages) {
       ReflectionTestUtils.invokeMethod(parts.reader(), "receive", "a", EventMessage.decode(bytes));
     }
