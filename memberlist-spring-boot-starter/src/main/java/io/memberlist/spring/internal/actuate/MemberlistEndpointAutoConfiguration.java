@@ -6,6 +6,7 @@ import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistLifecycle;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
+import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.node.AnnouncedTags;
 import io.memberlist.spring.internal.node.JoinBoard;
 import io.memberlist.spring.internal.node.MemberlistEventPublisher;
@@ -15,6 +16,7 @@ import io.memberlist.spring.internal.overview.Overview;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.internal.ui.EndpointLocation;
+import io.memberlist.spring.internal.ui.UiHub;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
@@ -74,7 +76,8 @@ public final class MemberlistEndpointAutoConfiguration {
   /** Tells the live page where the endpoint is, if it is exposed over HTTP. */
   @Lazy
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(EndpointLocation.class)
+  @ConditionalOnClass(UiHub.class)
+  @ConditionalOnSwitch("memberlist.ui.enabled")
   @ConditionalOnAvailableEndpoint(
       endpoint = MemberlistEndpoint.class,
       exposure = EndpointExposure.WEB)
@@ -132,7 +135,7 @@ public final class MemberlistEndpointAutoConfiguration {
                   publisher.stream().toList(),
                   FeatureStatus.problemsOfAll(beans),
                   coordinator.getIfUnique(),
-                  NodeOwnership.ifTakingPart(beans).map(NodeOwnership::ownership).orElse(null)),
+                  NodeOwnership.ownershipIn(beans).orElse(null)),
           new ConfigReport(memberlist, properties, environment),
           new NodeOperations(memberlist, seeds::forJoin, lifecycle, shutdown, tags.getIfUnique()),
           new KeyOperations(memberlist),

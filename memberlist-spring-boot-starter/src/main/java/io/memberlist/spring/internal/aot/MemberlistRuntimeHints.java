@@ -11,10 +11,14 @@ import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.aot.hint.TypeReference;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindableRuntimeHintsRegistrar;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.io.DefaultResourceLoader;
+import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.core.type.filter.AssignableTypeFilter;
+import org.springframework.util.ClassUtils;
 
 /**
  * Registers hints for native images. Jackson and listener conditions such as {@code !#event.local}
@@ -35,6 +39,14 @@ final class MemberlistRuntimeHints implements RuntimeHintsRegistrar {
               TypeReference.of(String.valueOf(event.getBeanClassName())),
               MemberCategory.INVOKE_PUBLIC_METHODS,
               MemberCategory.INVOKE_DECLARED_METHODS);
+    }
+    // Some features bind their properties only at first use, so Spring Boot does not see them.
+    scanner.resetFilters(false);
+    scanner.addIncludeFilter(new AnnotationTypeFilter(ConfigurationProperties.class));
+    for (var properties : scanner.findCandidateComponents("io.memberlist.spring.internal")) {
+      var name = String.valueOf(properties.getBeanClassName());
+      BindableRuntimeHintsRegistrar.forTypes(ClassUtils.resolveClassName(name, classLoader))
+          .registerHints(hints);
     }
     for (var type : List.of(MemberlistEvent.class, NodeEvent.class)) {
       hints.reflection().registerType(type, MemberCategory.INVOKE_DECLARED_METHODS);

@@ -35,7 +35,7 @@ final class OwnerRoutingPostProcessor implements BeanPostProcessor {
     return new OwnerRouting(
         supplier,
         header.strip(),
-        context.getBean(NodeOwnership.class).ownersOf(service),
+        NodeOwnership.in(context).ownersOf(service),
         () -> failures == null ? instances.of(service) : failures.avoid(instances.of(service)));
   }
 }

@@ -2,14 +2,14 @@ package io.memberlist.spring.internal.overview;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.internal.advice.MemberlistAdviceProperties;
+import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.cache.UnsharedCaches;
 import io.memberlist.spring.internal.node.FeatureNode;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
 import io.memberlist.spring.internal.ui.OverviewSource;
+import io.memberlist.spring.internal.ui.UiHub;
 import jakarta.servlet.http.HttpSessionEvent;
 import jakarta.servlet.http.HttpSessionListener;
-import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -28,7 +28,6 @@ import org.springframework.context.annotation.Lazy;
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnBean(MemberlistAutoConfiguration.class)
 @ConditionalOnSingleCandidate(Memberlist.class)
-@RegisterReflectionForBinding(MemberlistAdviceProperties.class)
 public final class MemberlistOverviewAutoConfiguration {
 
   MemberlistOverviewAutoConfiguration() {}
@@ -44,13 +43,14 @@ public final class MemberlistOverviewAutoConfiguration {
     return new Overview(
         features.node(),
         context,
-        () -> NodeOwnership.ifTakingPart(context.getBeanFactory()).map(NodeOwnership::ownership),
+        () -> NodeOwnership.ownershipIn(context.getBeanFactory()),
         () -> UnsharedCaches.in(context.getBeanFactory()));
   }
 
   @Lazy
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(OverviewSource.class)
+  @ConditionalOnClass(UiHub.class)
+  @ConditionalOnSwitch("memberlist.ui.enabled")
   static class LivePage {
 
     @Bean

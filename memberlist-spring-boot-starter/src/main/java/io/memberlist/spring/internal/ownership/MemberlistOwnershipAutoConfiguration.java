@@ -3,13 +3,13 @@ package io.memberlist.spring.internal.ownership;
 import io.memberlist.Memberlist;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.internal.ApplicationInstances;
+import io.memberlist.spring.internal.ConditionalOnSwitch;
+import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.node.FeatureNode;
 import io.memberlist.spring.internal.node.InstanceState;
 import io.memberlist.spring.internal.node.MemberlistDiscoveryProperties;
-import io.memberlist.spring.internal.node.Seeds;
 import io.memberlist.spring.internal.ui.ShardTable;
-import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import io.memberlist.spring.internal.ui.UiHub;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -17,10 +17,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 
@@ -31,7 +31,6 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnBean(MemberlistAutoConfiguration.class)
 @ConditionalOnSingleCandidate(Memberlist.class)
-@RegisterReflectionForBinding(MemberlistOwnershipProperties.class)
 public final class MemberlistOwnershipAutoConfiguration implements SmartInitializingSingleton {
 
   // Transient, so that a JSON mapper that reads fields does not reach the encryption keys.
@@ -55,42 +54,35 @@ public final class MemberlistOwnershipAutoConfiguration implements SmartInitiali
   @Lazy
   static SchedulingConfigurer memberlistFirstRuns(ConfigurableListableBeanFactory beans) {
     return tasks -> {
-      var scheduler = tasks.getScheduler();
-      if (scheduler != null && beans.containsSingleton(NodeOwnership.BEAN_NAME)) {
-        NodeOwnership.ifTakingPart(beans)
-            .ifPresent(node -> tasks.setTaskScheduler(new FirstRuns(scheduler, node::onEarlyCall)));
+      if (beans.containsSingleton(NodeOwnership.BEAN_NAME)) {
+        NodeOwnership.wrapScheduler(beans, tasks);
       }
     };
   }
 
-  @Bean(NodeOwnership.BEAN_NAME)
+  /**
+   * Hides the class of the bean, because Spring loads every type that the methods of a bean's
+   * declared type mention, even if the bean is lazy.
+   */
+  @Bean(name = NodeOwnership.BEAN_NAME, destroyMethod = "close")
   @Lazy
-  NodeOwnership memberlistNodeOwnership(
+  NodeUser memberlistNodeOwnership(
       FeatureNode features, MemberlistDiscoveryProperties discovery, InstanceState state) {
-    var properties =
-        Binder.get(context.getEnvironment())
-            .bindOrCreate("memberlist.ownership", MemberlistOwnershipProperties.class);
-    properties.check();
-    return new NodeOwnership(
-        features,
-        properties.getTakeoverDelay(),
-        properties.getMinMembers(),
-        ApplicationInstances.nameIn(context.getEnvironment(), discovery.getServiceId()),
-        state,
-        () -> context.getBean(Seeds.class).any(),
-        context);
+    return new NodeOwnership(features, discovery, state, context);
   }
 
   @Bean(destroyMethod = "")
   @Lazy
+  @DependsOn(NodeOwnership.BEAN_NAME)
   @ConditionalOnMissingBean
-  Ownership memberlistOwnership(NodeOwnership node) {
-    return node.takePart();
+  Ownership memberlistOwnership() {
+    return NodeOwnership.in(context).takePart();
   }
 
   @Lazy
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(ShardTable.class)
+  @ConditionalOnClass(UiHub.class)
+  @ConditionalOnSwitch("memberlist.ui.enabled")
   static class LivePage {
 
     /**

@@ -15,13 +15,16 @@ import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.SoleInstance;
 import io.memberlist.spring.internal.node.FeatureNode;
 import io.memberlist.spring.internal.node.InstanceState;
+import io.memberlist.spring.internal.node.MemberlistDiscoveryProperties;
+import io.memberlist.spring.internal.node.Seeds;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -35,7 +38,6 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
   private final Memberlist node;
   private final ConfigurableApplicationContext context;
   private final InstanceState state;
-  private final BooleanSupplier hasSeeds;
   private final String application;
   private final Duration takeoverDelay;
   private final @Nullable SoleInstance sole;
@@ -46,25 +48,30 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
 
   NodeOwnership(
       FeatureNode features,
-      Duration takeoverDelay,
-      int minMembers,
-      String application,
+      MemberlistDiscoveryProperties discovery,
       InstanceState state,
-      BooleanSupplier hasSeeds,
       ConfigurableApplicationContext context) {
+    var properties =
+        Binder.get(context.getEnvironment())
+            .bindOrCreate("memberlist.ownership", MemberlistOwnershipProperties.class);
+    properties.check();
     node = features.node();
     this.context = context;
-    this.takeoverDelay = takeoverDelay;
-    this.application = application;
+    takeoverDelay = properties.getTakeoverDelay();
+    application = ApplicationInstances.nameIn(context.getEnvironment(), discovery.getServiceId());
     this.state = state;
-    this.hasSeeds = hasSeeds;
     sole = features.isStandIn() ? null : SoleInstance.in(context.getEnvironment());
     ownership =
         builderFor(node)
             .takeoverDelay(sole != null ? Duration.ZERO : takeoverDelay)
-            .minMembers(sole != null ? 1 : minMembers)
+            .minMembers(sole != null ? 1 : properties.getMinMembers())
             .listener(this::publish)
             .build();
+  }
+
+  /** Returns the bean, and creates it if necessary. */
+  public static NodeOwnership in(BeanFactory beans) {
+    return beans.getBean(BEAN_NAME, NodeOwnership.class);
   }
 
   /** Returns the bean, without creating it, if {@link #takePart} has been called. */
@@ -74,6 +81,11 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
             && bean.readiness != null
         ? Optional.of(bean)
         : Optional.empty();
+  }
+
+  /** Returns the ownership, without creating it, if this instance takes a share of the keys. */
+  public static Optional<ManagedOwnership> ownershipIn(SingletonBeanRegistry beans) {
+    return ifTakingPart(beans).map(NodeOwnership::ownership);
   }
 
   /** Returns a builder for an instance of this application on the given node. */
@@ -103,8 +115,8 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
   synchronized Ownership takePart() {
     var following = readiness;
     if (following == null) {
-      following =
-          new Readiness(node, ownership, state, hasSeeds.getAsBoolean(), sole != null, context);
+      boolean hasSeeds = context.getBean(Seeds.class).any();
+      following = new Readiness(node, ownership, state, hasSeeds, sole != null, context);
       context.addApplicationListener(following);
       following.follow();
       readiness = following;
@@ -121,9 +133,14 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
         ownership, node, () -> following.isWilling() && instance.isAlone(node));
   }
 
-  /** See {@link DefaultOwnership#onEarlyCall}. */
-  CompletionStage<Void> onEarlyCall(Runnable action) {
-    return ((DefaultOwnership) ownership).onEarlyCall(action);
+  /** Puts {@link FirstRuns} around the scheduler, if this instance takes a share of the keys. */
+  static void wrapScheduler(SingletonBeanRegistry beans, ScheduledTaskRegistrar tasks) {
+    var scheduler = tasks.getScheduler();
+    if (scheduler != null) {
+      ifTakingPart(beans)
+          .map(bean -> (DefaultOwnership) bean.ownership)
+          .ifPresent(keys -> tasks.setTaskScheduler(new FirstRuns(scheduler, keys::onEarlyCall)));
+    }
   }
 
   /** Returns the key owners of any application, without making this instance own keys. */

@@ -30,10 +30,7 @@ final class HandlerSearch {
     for (var name : beans.getBeanNamesForType(Object.class)) {
       var type = ScopedProxyUtils.isScopedTarget(name) ? null : targetClass(beans, name);
       if (type != null && declaresHandler(type)) {
-        var requests = beans.getBeanProvider(NodeRequests.class).getIfAvailable();
-        if (requests == null) {
-          return; // the auto-configuration is excluded
-        }
+        var requests = NodeRequests.in(beans);
         for (var method : handlersOf(ClassUtils.getUserClass(type))) {
           requests.register(name, beans.getBean(name), method);
         }

@@ -2,20 +2,18 @@ package io.memberlist.spring.internal.request;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.node.FeatureNode;
-import io.memberlist.spring.internal.ownership.NodeOwnership;
 import io.memberlist.spring.request.ClusterRequestHandler;
 import io.memberlist.spring.request.ClusterRequests;
-import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Auto-configuration for requests. The beans that send and answer them are created only if
@@ -24,7 +22,6 @@ import org.springframework.util.function.SingletonSupplier;
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnBean(MemberlistAutoConfiguration.class)
 @ConditionalOnSingleCandidate(Memberlist.class)
-@RegisterReflectionForBinding(MemberlistRequestsProperties.class)
 public final class MemberlistRequestsAutoConfiguration implements SmartInitializingSingleton {
 
   // Transient, so that a JSON mapper that reads fields does not reach the encryption keys.
@@ -40,24 +37,20 @@ public final class MemberlistRequestsAutoConfiguration implements SmartInitializ
     HandlerSearch.registerHandlersIfAny(context);
   }
 
-  @Bean
+  /**
+   * Hides the class of the bean, because Spring loads every type that the methods of a bean's
+   * declared type mention, even if the bean is lazy.
+   */
+  @Bean(name = NodeRequests.BEAN_NAME, destroyMethod = "close")
   @Lazy
-  NodeRequests memberlistNodeRequests(FeatureNode features) {
-    var properties =
-        Binder.get(context.getEnvironment())
-            .bindOrCreate("memberlist.requests", MemberlistRequestsProperties.class);
-    var ownership = SingletonSupplier.of(() -> context.getBean(NodeOwnership.class));
-    return new NodeRequests(
-        features.node(),
-        properties.toLimits(),
-        MemberlistRequestsProperties.SETTINGS,
-        application -> ownership.obtain().ownersOf(application),
-        context);
+  NodeUser memberlistNodeRequests(FeatureNode features) {
+    return NodeRequests.create(features.node(), context);
   }
 
   @Bean
   @Lazy
-  ClusterRequests memberlistClusterRequests(NodeRequests node) {
-    return new RequestSender(node, node.limits().timeout());
+  @DependsOn(NodeRequests.BEAN_NAME)
+  ClusterRequests memberlistClusterRequests() {
+    return NodeRequests.in(context).sender();
   }
 }

@@ -11,6 +11,8 @@ import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.Traces;
+import io.memberlist.spring.internal.ownership.NodeOwnership;
+import io.memberlist.spring.request.ClusterRequests;
 import io.memberlist.spring.request.Question;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -22,11 +24,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Holds the node's {@link Requests} service, with the request types and handler methods. */
 final class NodeRequests implements NodeUser, AutoCloseable {
+
+  static final String BEAN_NAME = "memberlistNodeRequests";
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.requests");
 
@@ -66,12 +73,32 @@ final class NodeRequests implements NodeUser, AutoCloseable {
             : () -> {};
   }
 
-  Requests requests() {
-    return requests;
+  /** Creates an instance with the application's settings. */
+  static NodeRequests create(Memberlist node, ConfigurableApplicationContext context) {
+    var properties =
+        Binder.get(context.getEnvironment())
+            .bindOrCreate("memberlist.requests", MemberlistRequestsProperties.class);
+    var ownership = SingletonSupplier.of(() -> NodeOwnership.in(context));
+    return new NodeRequests(
+        node,
+        properties.toLimits(),
+        MemberlistRequestsProperties.SETTINGS,
+        application -> ownership.obtain().ownersOf(application),
+        context);
   }
 
-  RequestLimits limits() {
-    return limits;
+  /** Returns the bean, and creates it if necessary. */
+  static NodeRequests in(BeanFactory beans) {
+    return beans.getBean(BEAN_NAME, NodeRequests.class);
+  }
+
+  /** Returns what the application sends its requests with. */
+  ClusterRequests sender() {
+    return new RequestSender(this, limits.timeout());
+  }
+
+  Requests requests() {
+    return requests;
   }
 
   /** Returns the application name that this instance announces, or else the configured one. */
