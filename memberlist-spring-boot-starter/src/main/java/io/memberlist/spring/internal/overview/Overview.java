@@ -12,9 +12,6 @@ import io.memberlist.spring.internal.OwnListener;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.advice.Advice;
 import io.memberlist.spring.internal.node.MemberlistEventPublisher;
-import io.memberlist.spring.internal.status.JobStatus;
-import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,15 +31,11 @@ import org.springframework.util.function.SingletonSupplier;
 public final class Overview
     implements ApplicationListener<NodeEvent>, OwnListener, AutoCloseable, AopInfrastructureBean {
 
-  private static final int MAX_KEY_LENGTH = 1000;
-
   private final Memberlist node;
   private final ConfigurableApplicationContext context;
-  private final Supplier<Optional<ManagedOwnership>> ownership;
   private final Advice advice;
-  private final SingletonSupplier<LocalReport> local;
+  private final SingletonSupplier<Survey> survey;
   private final FailedMembers failed;
-  private final HeldJobs heldJobs = new HeldJobs();
   private final @Nullable ReportChannel channel;
   private final @Nullable Dismissals dismissals;
   private final AtomicBoolean advised = new AtomicBoolean();
@@ -55,9 +48,6 @@ public final class Overview
    * in a Mockito spy, such a call from a background thread could corrupt the test's stubbing.
    */
   private volatile boolean knownToBeAlone;
-
-  /** The latest query of all instances. Concurrent callers share its result. */
-  private @Nullable CompletableFuture<Map<String, Object>> current;
 
   /**
    * Opens the channel on which this instance answers.
@@ -75,11 +65,10 @@ public final class Overview
     knownToBeAlone =
         context.getBeanNamesForType(MemberlistEventPublisher.class, true, false).length > 0;
     this.context = context;
-    this.ownership = ownership;
     advice = new Advice(context, unsharedCaches);
-    local = SingletonSupplier.of(() -> new LocalReport(node, context, ownership));
     failed = new FailedMembers(node);
     failed.update();
+    survey = SingletonSupplier.of(() -> new Survey(this, node, context, ownership, failed));
     channel = openChannel();
     dismissals = channel == null ? null : Dismissals.open(node);
   }
@@ -98,7 +87,7 @@ public final class Overview
 
     @Override
     public byte[] answer(String key) {
-      return local.obtain().bytes(key);
+      return survey.obtain().answer(key);
     }
 
     @Override
@@ -114,28 +103,8 @@ public final class Overview
    *
    * @throws RejectedExecutionException if too many queries are pending
    */
-  public synchronized CompletableFuture<Map<String, Object>> instances() {
-    if (current == null || current.isDone() || node.status() == Memberlist.Status.STOPPED) {
-      var notice = whyAlone();
-      current = ask(notice == null, "").thenApply(merged -> describe(merged, notice));
-    }
-    return current.copy();
-  }
-
-  private Map<String, Object> describe(MergedReports merged, @Nullable String notice) {
-    return Fields.of("application", application())
-        .and("local", name())
-        .and("notice", notice)
-        .and("problems", merged.problems(name(), now(), Instant.now()))
-        .and("instances", merged.instances())
-        .and("replaced", merged.replaced())
-        .and("jobs", merged.jobs())
-        .and("caches", merged.caches())
-        .and("settings", merged.settings())
-        .and("ownership", merged.usesOwnership())
-        .and("advice", advice())
-        .and("adviceUnseen", adviceUnseen())
-        .toMap();
+  public CompletableFuture<Map<String, Object>> instances() {
+    return survey.obtain().instances();
   }
 
   /**
@@ -146,13 +115,7 @@ public final class Overview
    * @throws RejectedExecutionException if too many queries are pending
    */
   public CompletableFuture<Map<String, Object>> owner(String key) {
-    if (key.isEmpty() || key.length() > MAX_KEY_LENGTH) {
-      throw new IllegalArgumentException(
-          "The key has %d characters, but must have 1 to %d."
-              .formatted(key.length(), MAX_KEY_LENGTH));
-    }
-    boolean others = ownership.get().isEmpty() && whyAlone() == null;
-    return ask(others, key).thenApply(merged -> merged.owners(key));
+    return survey.obtain().owner(key);
   }
 
   /**
@@ -196,54 +159,26 @@ public final class Overview
     advice.servletSessionCreated();
   }
 
-  private CompletableFuture<MergedReports> ask(boolean askOthers, String key) {
-    var others = askOthers ? otherInstances() : List.<String>of();
-    var asked =
-        channel == null || others.isEmpty()
-            ? CompletableFuture.completedFuture(Map.<String, Reply>of())
-            : channel.ask(others, key);
-    var own = Reply.of(local.obtain().bytes(key));
-    return asked.thenApply(
-        replies -> {
-          var all = new HashMap<>(replies);
-          all.put(name(), own);
-          var failures = failed.update();
-          var remembered = askOthers ? heldJobs.update(all, failures) : List.<JobStatus>of();
-          return new MergedReports(all, failures, remembered, this::isOtherInstance);
-        });
+  @Nullable ReportChannel channel() {
+    return channel;
   }
 
-  private List<String> otherInstances() {
+  List<String> otherInstances() {
     return node.members().stream().filter(this::isOtherInstance).map(Node::name).toList();
   }
 
-  /** Returns why the other instances cannot be queried, or null if they can. */
-  private @Nullable String whyAlone() {
-    if (channel == null || node.status() == Memberlist.Status.STOPPED) {
-      var reason = channel == null ? "has no channel for asking" : "is not running";
-      return "Only this instance is shown, because its node " + reason + ".";
-    }
-    return null;
-  }
-
-  /** Returns the node's time, or the system time if the node is stopped or has no channel. */
-  private Instant now() {
-    var now = channel == null ? Instant.EPOCH : channel.now();
-    return now.equals(Instant.EPOCH) ? Instant.now() : now;
-  }
-
   /** Returns the node's name. Not cached, because a join may rename a node whose name is taken. */
-  private String name() {
+  String name() {
     return node.config().name();
   }
 
-  private String application() {
+  String application() {
     return node.node(name())
         .map(self -> self.tags().get(ServiceTags.APP))
         .orElseGet(() -> ApplicationInstances.nameIn(context.getEnvironment()));
   }
 
-  private boolean isOtherInstance(Node member) {
+  boolean isOtherInstance(Node member) {
     return !member.name().equals(name())
         && node.node(name())
             .filter(
