@@ -1,22 +1,12 @@
 package io.memberlist.spring.internal.jobs;
 
 import io.memberlist.spring.cluster.RunOnCoordinator;
-import io.memberlist.spring.event.MemberlistEvent;
-import io.memberlist.spring.event.NodeFailedEvent;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.beans.factory.DisposableBean;
-import org.springframework.beans.factory.InitializingBean;
-import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.EventListener;
@@ -38,17 +28,30 @@ final class JobShapes {
   private static final String OPEN = "Remove 'final'; in Kotlin, add 'open' or use kotlin-spring";
 
   private final Class<?> type;
-  private final List<Method> methods;
+
+  /** The methods that are guarded, scheduled or both. */
+  private final List<Method> methods = new ArrayList<>();
+
+  private final List<Method> guarded = new ArrayList<>();
+  private final List<Method> scheduled = new ArrayList<>();
 
   /** Collects the guarded and the scheduled methods of a bean class. */
   JobShapes(Class<?> type) {
     this.type = type;
-    this.methods =
-        Arrays.stream(
-                ReflectionUtils.getUniqueDeclaredMethods(
-                    type, ReflectionUtils.USER_DECLARED_METHODS))
-            .filter(method -> isGuarded(method) || isScheduled(method))
-            .toList();
+    for (var method :
+        ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS)) {
+      boolean isGuarded = isGuarded(method);
+      boolean isScheduled = isScheduled(method);
+      if (isGuarded) {
+        guarded.add(method);
+      }
+      if (isScheduled) {
+        scheduled.add(method);
+      }
+      if (isGuarded || isScheduled) {
+        methods.add(method);
+      }
+    }
   }
 
   static boolean isGuarded(Method method) {
@@ -90,81 +93,34 @@ final class JobShapes {
     return List.of((wrapped ? type.getGeneric() : type).toClass());
   }
 
-  /** Returns the listeners of a type of event that are declared to be called on every instance. */
-  List<Method> guardedListeners(Predicate<Class<?>> event) {
-    return methods.stream()
-        .filter(DirectCalls::isCalledOnEveryInstance)
-        .filter(method -> eventTypes(method).stream().anyMatch(event))
-        .toList();
-  }
-
-  /**
-   * Returns the guarded listeners of member failures, except scheduled ones, whose next run makes
-   * up for a lost event.
-   */
-  List<Method> guardedDepartureListeners() {
-    return guardedListeners(JobShapes::reportsDepartures).stream()
-        .filter(method -> !isScheduled(method))
-        .toList();
-  }
-
-  private static boolean reportsDepartures(Class<?> event) {
-    return MemberlistEvent.class.isAssignableFrom(event)
-        && event.isAssignableFrom(NodeFailedEvent.class);
-  }
-
-  /** Returns the guarded methods that Spring calls when it creates or destroys the bean. */
-  List<Method> guardedCallbacks(RootBeanDefinition bean) {
-    var names = new HashSet<>(bean.getExternallyManagedInitMethods());
-    names.addAll(bean.getExternallyManagedDestroyMethods());
-    Stream.of(bean.getInitMethodNames(), bean.getDestroyMethodNames())
-        .filter(Objects::nonNull)
-        .forEach(declared -> Collections.addAll(names, declared));
-    if (InitializingBean.class.isAssignableFrom(type)) {
-      names.add("afterPropertiesSet");
-    }
-    if (DisposableBean.class.isAssignableFrom(type)) {
-      names.add("destroy");
-    }
-    return methods.stream()
-        .filter(method -> isGuarded(method) && method.getParameterCount() == 0)
-        .filter(method -> names.contains(method.getName()))
-        .toList();
-  }
-
-  /** Returns the job names that contain a placeholder or an expression. */
-  List<String> unresolvedNames() {
-    return methods.stream()
-        .map(method -> AnnotatedElementUtils.findMergedAnnotation(method, RunOnCoordinator.class))
-        .filter(Objects::nonNull)
-        .map(RunOnCoordinator::name)
-        .filter(name -> name.contains("${") || name.contains("#{"))
-        .toList();
-  }
-
-  /** Returns the names of the guarded methods. */
-  List<String> guardedNames() {
-    return methods.stream().filter(JobShapes::isGuarded).map(Method::getName).toList();
+  Class<?> type() {
+    return type;
   }
 
   List<Method> guardedMethods() {
-    return methods.stream()
-        .map(method -> AopUtils.getMostSpecificMethod(method, type))
-        .filter(JobShapes::isGuarded)
-        .toList();
-  }
-
-  boolean hasScheduledMethod() {
-    return methods.stream().anyMatch(JobShapes::isScheduled);
+    return guarded;
   }
 
   List<Method> guardedJobs() {
-    return methods.stream().filter(method -> isGuarded(method) && isScheduled(method)).toList();
+    return guarded.stream().filter(scheduled::contains).toList();
+  }
+
+  List<Method> scheduledMethods() {
+    return scheduled;
   }
 
   /** Returns whether a proxy of the bean's interfaces would lack a guarded or scheduled method. */
   boolean needsClassProxy() {
-    return methods.stream().anyMatch(method -> !isImplementation(method));
+    return firstInNoInterface() != null;
+  }
+
+  private @Nullable Method firstInNoInterface() {
+    for (var method : methods) {
+      if (!isImplementation(method)) {
+        return method;
+      }
+    }
+    return null;
   }
 
   private static boolean isInInterfaceOf(Class<?> type, Method method) {
@@ -178,11 +134,9 @@ final class JobShapes {
    * @throws IllegalStateException with the reason and the remedy
    */
   void checkClass(Object bean) {
-    if (!AopUtils.isAopProxy(bean) && Modifier.isFinal(type.getModifiers())) {
-      methods.stream()
-          .filter(method -> !isImplementation(method))
-          .findFirst()
-          .ifPresent(method -> refuse(method, "its class is final. " + OPEN));
+    var method = firstInNoInterface();
+    if (method != null && !AopUtils.isAopProxy(bean) && Modifier.isFinal(type.getModifiers())) {
+      refuse(method, "its class is final. " + OPEN);
     }
   }
 

@@ -71,7 +71,8 @@ final class ScheduledJobs {
    */
   synchronized void addMethods(String beanName, JobShapes shapes, UnaryOperator<String> resolver) {
     var added = new HashMap<String, Boolean>();
-    for (var method : shapes.guardedMethods()) {
+    for (var declared : shapes.guardedMethods()) {
+      var method = AopUtils.getMostSpecificMethod(declared, shapes.type());
       DirectCalls.check(method, resolver);
       boolean mayBecomeJob = !JobShapes.isScheduled(method) && !DirectCalls.followRole(method);
       added.merge(name(beanName, method), mayBecomeJob, Boolean::logicalAnd);
@@ -90,7 +91,7 @@ final class ScheduledJobs {
    */
   synchronized void add(
       String beanName, Object proxy, JobShapes shapes, UnaryOperator<String> resolver) {
-    if (shapes.hasScheduledMethod()) {
+    if (!shapes.scheduledMethods().isEmpty()) {
       proxies.put(targetOf(proxy), proxy);
     }
     for (var method : shapes.guardedJobs()) {
