@@ -43,19 +43,11 @@ final class Setting<T> {
   static final Setting<String> NAME = text("name", Setting::name, "");
   static final Setting<String> LABEL = text("label", Setting::label, "");
   static final Setting<Boolean> SKIP_INBOUND_LABEL_CHECK = flag("skipInboundLabelCheck", false);
-  static final Setting<String> BIND_ADDR =
-      new Setting<>("bindAddr", String.class, SettingText::address, Setting::address, "0.0.0.0");
+  static final Setting<String> BIND_ADDR = ip("bindAddr", Setting::address, "0.0.0.0");
   static final Setting<Integer> BIND_PORT = number("bindPort", within(0, 65_535), 7946);
-  static final Setting<String> ADVERTISE_ADDR =
-      new Setting<>(
-          "advertiseAddr", String.class, SettingText::address, Setting::reachable, (String) null);
+  static final Setting<String> ADVERTISE_ADDR = ip("advertiseAddr", Setting::reachable, null);
   static final Setting<List<String>> ADVERTISE_NETWORK =
-      new Setting<>(
-          "advertiseNetwork",
-          List.class,
-          PlainText::words,
-          Setting::networksOrInterfaces,
-          List.of());
+      words("advertiseNetwork", Setting::networksOrInterfaces);
   static final Setting<Integer> ADVERTISE_PORT = number("advertisePort", within(0, 65_535), 0);
   static final Setting<Integer> PROTOCOL_VERSION = number("protocolVersion", within(1, 5), 2);
   static final Setting<Duration> TCP_TIMEOUT = positive("tcpTimeout", 10_000, 30_000, 1_000);
@@ -97,8 +89,7 @@ final class Setting<T> {
       number("udpBufferSize", within(512, 65_507), 1400);
   static final Setting<Duration> DEAD_NODE_RECLAIM_TIME = duration("deadNodeReclaimTime", 0);
   static final Setting<Boolean> REQUIRE_NODE_NAMES = flag("requireNodeNames", false);
-  static final Setting<List<String>> CIDRS_ALLOWED =
-      new Setting<>("cidrsAllowed", List.class, PlainText::words, Setting::networks, List.of());
+  static final Setting<List<String>> CIDRS_ALLOWED = words("cidrsAllowed", Setting::networks);
   static final Setting<Map<String, String>> METRIC_LABELS =
       new Setting<>("metricLabels", Map.class, SettingText::labels, noConstraint(), Map.of());
   static final Setting<Duration> QUEUE_CHECK_INTERVAL = positive("queueCheckInterval", 30_000);
@@ -162,6 +153,16 @@ final class Setting<T> {
     return new Setting<>(name, String.class, text -> text, validator, preset);
   }
 
+  private static Setting<String> ip(
+      String name, Function<String, @Nullable String> validator, @Nullable String preset) {
+    return new Setting<>(name, String.class, SettingText::address, validator, preset);
+  }
+
+  private static Setting<List<String>> words(
+      String name, Function<List<String>, @Nullable String> validator) {
+    return new Setting<>(name, List.class, PlainText::words, validator, List.of());
+  }
+
   private static Setting<Boolean> flag(String name, boolean preset) {
     return new Setting<>(name, Boolean.class, SettingText::flag, noConstraint(), preset);
   }
@@ -181,7 +182,10 @@ final class Setting<T> {
 
   private static Setting<Duration> duration(
       String name, Function<Duration, @Nullable String> validator, int... millis) {
-    var presets = Arrays.stream(millis).mapToObj(Duration::ofMillis).toArray(Duration[]::new);
+    var presets = new Duration[millis.length];
+    for (int i = 0; i < millis.length; i++) {
+      presets[i] = Duration.ofMillis(millis[i]);
+    }
     return new Setting<>(name, Duration.class, SettingText::duration, validator, presets);
   }
 

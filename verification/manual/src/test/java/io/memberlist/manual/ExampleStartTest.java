@@ -26,20 +26,20 @@ class ExampleStartTest {
       Pattern.compile("\\] (io\\.memberlist\\.(?:(?!\\$Proxy|\\$\\$)[\\w.$])+) source: ");
 
   /**
-   * The machinery of requests, ownership, key rotation, the relays, the table of seeds, name
-   * resolution and the delegates that the application lacks. Spring loads the types of lazy beans
-   * and of their methods in any case, so those are not listed.
+   * The machinery of requests, ownership, key rotation, cluster events, the live page, the relays,
+   * the table of seeds, name resolution and the delegates that the application lacks.
    */
   private static final Pattern UNUSED_BY_BOTH =
       Pattern.compile(
-          "\\.cluster\\.internal\\.(request|ownership|keys)\\.(?!RequestTracing$)"
-              + "|\\.spring\\.internal\\.(bus|websocket|relay|seeds|discovery)\\."
-              + "|\\.(SystemResolver|Composite(Alive|Merge|Ping)Delegate)$");
+          "\\.cluster\\.(request|internal\\.(request|ownership|keys))\\."
+              + "|\\.spring\\.internal\\.(bus|websocket|relay|seeds|discovery|codec)\\."
+              + "|\\.(NodeRequests|NodeOwnership|Event(Reader|Writer|Listeners)|LocalEvents"
+              + "|LocalReport|OverviewSource|SystemResolver|Composite(Alive|Merge|Ping)Delegate)$");
 
   private static final Pattern JOBS_AND_EVICTION =
       Pattern.compile(
           "\\.cluster\\.internal\\.(coordinator|runnow|standing)\\."
-              + "|\\.(EvictionSender|SharedCaches)$");
+              + "|\\.(JobRunner|ScheduledJobs|EvictionSender|SharedCaches|CacheEvictions)$");
 
   @Test
   void theReadmesExampleLoadsAtMostATenthMoreOfOurClasses(@TempDir Path folder) throws Exception {

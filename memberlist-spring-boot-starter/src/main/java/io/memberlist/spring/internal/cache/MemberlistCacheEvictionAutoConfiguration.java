@@ -8,7 +8,6 @@ import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.LinkedHashSet;
-import java.util.List;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -29,7 +28,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.InfrastructureProxy;
-import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
 /** Auto-configuration for cluster-wide cache eviction. */
@@ -44,7 +42,8 @@ public final class MemberlistCacheEvictionAutoConfiguration {
   private static void warnOfListWithoutSwitch(Environment environment) {
     var binder = Binder.get(environment);
     var caches = binder.bind("memberlist.cache-eviction.caches", Bindable.listOf(String.class));
-    if (!caches.orElseGet(List::of).isEmpty()
+    if (caches.isBound()
+        && !caches.get().isEmpty()
         && binder
             .bind("memberlist.cache-eviction.enabled", String.class)
             .orElseGet(() -> "")
@@ -59,7 +58,6 @@ public final class MemberlistCacheEvictionAutoConfiguration {
 
   /** Shares cache evictions if {@code memberlist.cache-eviction.enabled} is true. */
   @Configuration(proxyBeanMethods = false)
-  @Order(0)
   @ConditionalOnSwitch("memberlist.cache-eviction.enabled")
   @EnableConfigurationProperties(MemberlistCacheEvictionProperties.class)
   static class Caches {
@@ -99,6 +97,16 @@ public final class MemberlistCacheEvictionAutoConfiguration {
       return new ScheduledRuns();
     }
 
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterBinder.class)
+    static class EvictionMeters {
+
+      @Bean
+      CacheMeters memberlistCacheMetrics(BeanFactory beans) {
+        return new CacheMeters(beans);
+      }
+    }
+
     /**
      * Unwraps a shared cache for Spring Boot's cache metrics, which are chosen by the cache's
      * class.
@@ -120,22 +128,6 @@ public final class MemberlistCacheEvictionAutoConfiguration {
           return null;
         };
       }
-    }
-  }
-
-  /**
-   * Registers the eviction meters, even if the application defines its own {@link CacheEvictions}
-   * bean.
-   */
-  @Configuration(proxyBeanMethods = false)
-  @Order(1)
-  @ConditionalOnClass(MeterBinder.class)
-  @ConditionalOnBean(CacheEvictions.class)
-  static class EvictionMeters {
-
-    @Bean
-    CacheMeters memberlistCacheMetrics(BeanFactory beans) {
-      return new CacheMeters(beans);
     }
   }
 }

@@ -3,8 +3,10 @@ package io.memberlist.spring.internal.json;
 import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.boot3.Jackson2Converters;
 import io.memberlist.spring.internal.boot3.Jackson2MapperPostProcessor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
@@ -20,15 +22,17 @@ public final class MemberlistJsonAutoConfiguration {
 
   MemberlistJsonAutoConfiguration() {}
 
-  @Configuration(proxyBeanMethods = false)
+  @Bean
   @ConditionalOnClass(name = "tools.jackson.databind.json.JsonMapper")
-  @Import(MapperPostProcessor.class)
-  static class Jackson3 {}
+  static BeanPostProcessor memberlistJackson3Mappers() {
+    return new MapperPostProcessor();
+  }
 
-  @Configuration(proxyBeanMethods = false)
+  @Bean
   @ConditionalOnClass(name = JACKSON_2)
-  @Import(Jackson2MapperPostProcessor.class)
-  static class Jackson2 {}
+  static BeanPostProcessor memberlistJackson2Mappers() {
+    return new Jackson2MapperPostProcessor();
+  }
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(

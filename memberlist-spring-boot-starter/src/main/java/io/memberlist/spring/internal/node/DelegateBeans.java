@@ -128,7 +128,7 @@ final class DelegateBeans {
   private <T> Supplier<T> lazily(Supplier<T> lookup) {
     var once = SingletonSupplier.of(lookup);
     lookups.add(once);
-    return once::obtain;
+    return once;
   }
 
   private List<DelegateBean<EventDelegate>> eventDelegates(EventDelegate last) {

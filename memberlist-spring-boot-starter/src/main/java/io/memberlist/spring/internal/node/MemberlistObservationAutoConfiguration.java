@@ -1,18 +1,14 @@
 package io.memberlist.spring.internal.node;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.internal.node.ObservedMemberlist.Conventions;
-import io.memberlist.spring.observation.JoinObservation;
-import io.memberlist.spring.observation.LeaveObservation;
-import io.memberlist.spring.observation.SendObservation;
 import io.micrometer.observation.ObservationRegistry;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
-import org.springframework.util.function.SingletonSupplier;
 
 /** Auto-configuration for observing joins, leaves and reliable sends. */
 @AutoConfiguration(
@@ -37,18 +33,7 @@ public final class MemberlistObservationAutoConfiguration {
   @Bean
   @ConditionalOnMissingBean
   ObservingDecorator memberlistObservationOfStarter(
-      ObjectProvider<ObservationRegistry> registry,
-      ObjectProvider<JoinObservation.Convention> join,
-      ObjectProvider<LeaveObservation.Convention> leave,
-      ObjectProvider<SendObservation.Convention> send,
-      JoinBoard board) {
-    var conventions =
-        SingletonSupplier.of(
-            () ->
-                new Conventions(
-                    join.getIfAvailable(), leave.getIfAvailable(), send.getIfAvailable()));
-    return node ->
-        new ObservedMemberlist(
-            node, registry::getObject, conventions::obtain, () -> board.status().attempts());
+      ObjectProvider<ObservationRegistry> registry, BeanFactory beans, JoinBoard board) {
+    return node -> new ObservedMemberlist(node, registry, beans, board);
   }
 }

@@ -25,9 +25,11 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.util.function.SingletonSupplier;
 
 /** A decorator that observes joins, leaves and reliable sends, and delegates everything else. */
 final class ObservedMemberlist implements Memberlist {
@@ -39,33 +41,34 @@ final class ObservedMemberlist implements Memberlist {
    * @param leave the convention for leaves
    * @param send the convention for reliable sends
    */
-  public record Conventions(
+  private record Conventions(
       JoinObservation.@Nullable Convention join,
       LeaveObservation.@Nullable Convention leave,
-      SendObservation.@Nullable Convention send) {}
+      SendObservation.@Nullable Convention send) {
+
+    static Conventions in(BeanFactory beans) {
+      return new Conventions(
+          beans.getBeanProvider(JoinObservation.Convention.class).getIfAvailable(),
+          beans.getBeanProvider(LeaveObservation.Convention.class).getIfAvailable(),
+          beans.getBeanProvider(SendObservation.Convention.class).getIfAvailable());
+    }
+  }
 
   private final Memberlist target;
-  private final Supplier<ObservationRegistry> registry;
+  private final ObjectProvider<ObservationRegistry> registry;
   private final Supplier<Conventions> conventions;
-  private final IntSupplier attempts;
+  private final JoinBoard board;
 
-  /**
-   * Creates a decorator for the given node.
-   *
-   * @param target the node
-   * @param registry records the observations
-   * @param conventions names and key values; looked up when they are needed
-   * @param attempts number of attempts to join since the node started
-   */
+  /** Creates a decorator that looks up the registry and the conventions when it first observes. */
   ObservedMemberlist(
       Memberlist target,
-      Supplier<ObservationRegistry> registry,
-      Supplier<Conventions> conventions,
-      IntSupplier attempts) {
+      ObjectProvider<ObservationRegistry> registry,
+      BeanFactory beans,
+      JoinBoard board) {
     this.target = target;
     this.registry = registry;
-    this.conventions = conventions;
-    this.attempts = attempts;
+    this.conventions = SingletonSupplier.of(() -> Conventions.in(beans));
+    this.board = board;
   }
 
   @Override
@@ -82,8 +85,8 @@ final class ObservedMemberlist implements Memberlist {
     return MemberlistObservation.JOIN.observation(
         conventions.get().join,
         JoinObservation.DEFAULT_CONVENTION,
-        () -> new JoinObservation.Context(attempts.getAsInt() + 1),
-        registry.get());
+        () -> new JoinObservation.Context(board.status().attempts() + 1),
+        registry.getObject());
   }
 
   @Override
@@ -93,7 +96,7 @@ final class ObservedMemberlist implements Memberlist {
             conventions.get().leave,
             LeaveObservation.DEFAULT_CONVENTION,
             LeaveObservation.Context::new,
-            registry.get())
+            registry.getObject())
         .observe(() -> target.leave(timeout));
   }
 
@@ -104,7 +107,7 @@ final class ObservedMemberlist implements Memberlist {
             conventions.get().send,
             SendObservation.DEFAULT_CONVENTION,
             () -> new SendObservation.Context(to.name()),
-            registry.get())
+            registry.getObject())
         .observe(() -> target.sendReliable(to, message));
   }
 

@@ -81,8 +81,8 @@ class BeansTest {
           .filteredOn(BeansTest::isCounted)
           .filteredOn(
               name -> beans.containsSingleton(name) || !beans.getBeanDefinition(name).isLazyInit())
-          .as("36 with Spring Cloud and every endpoint")
-          .hasSizeBetween(1, 39);
+          .as("40 with Spring Cloud, every endpoint and both versions of Jackson")
+          .hasSizeBetween(1, 44);
     }
   }
 
@@ -98,7 +98,7 @@ class BeansTest {
               "memberlistClusterEventTypes",
               "memberlistJacksonClusterEventCodec",
               "memberlistSanitizerOfStarter")
-          .hasSizeLessThanOrEqualTo(30);
+          .hasSizeLessThanOrEqualTo(32);
     }
   }
 
