@@ -23,11 +23,26 @@ final class OnSwitchCondition extends SpringBootCondition {
     var message = ConditionMessage.forCondition(ConditionalOnSwitch.class);
     for (var name : annotation.getStringArray("value")) {
       FrozenSettings.noteSwitch(Objects.requireNonNull(context.getBeanFactory()), name, byDefault);
-      if (!isOn(context.getEnvironment(), name, byDefault)) {
+      if (!matches(context.getEnvironment(), name, byDefault)) {
         return ConditionOutcome.noMatch(message.because(name + " is off"));
       }
     }
     return ConditionOutcome.match(message.because("all required properties are enabled"));
+  }
+
+  /**
+   * Like {@link #isOn}, but a switch that cannot be read is no error while the starter is off.
+   * Spring evaluates this condition before it finds that the feature has no node.
+   */
+  private static boolean matches(Environment environment, String name, boolean byDefault) {
+    try {
+      return isOn(environment, name, byDefault);
+    } catch (InvalidMemberlistPropertyException | IllegalArgumentException e) {
+      if (isOn(environment, "memberlist.enabled", true)) {
+        throw e;
+      }
+      return false;
+    }
   }
 
   /**

@@ -24,6 +24,8 @@ import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
@@ -115,6 +117,16 @@ class BeansTest {
             context ->
                 assertThat(context.getBeanFactory().getBeanDefinitionNames())
                     .noneMatch(name -> name.toLowerCase(Locale.ROOT).contains("memberlist")));
+  }
+
+  /** The tests of an application often lack the variables of its deployment. */
+  @ParameterizedTest
+  @ValueSource(strings = {"ui", "cache-eviction", "cluster-events", "join.jdbc"})
+  void switchedOffTheSwitchesOfFeaturesAreNotRead(String feature) {
+    var setting = "memberlist." + feature + ".enabled=${SET_ONLY_IN_PRODUCTION}";
+    try (var application = TestApplication.start("memberlist.enabled=false", setting)) {
+      assertThat(application.context().getBeanNamesForType(Memberlist.class)).isEmpty();
+    }
   }
 
   @Test
