@@ -16,7 +16,6 @@ import org.springframework.boot.context.properties.bind.BindableRuntimeHintsRegi
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.io.DefaultResourceLoader;
-import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.core.type.filter.AssignableTypeFilter;
 import org.springframework.util.ClassUtils;
 
@@ -42,7 +41,11 @@ final class MemberlistRuntimeHints implements RuntimeHintsRegistrar {
     }
     // Some features bind their properties only at first use, so Spring Boot does not see them.
     scanner.resetFilters(false);
-    scanner.addIncludeFilter(new AnnotationTypeFilter(ConfigurationProperties.class));
+    // With an AnnotationTypeFilter, Spring would search only the application's index, if it has
+    // one.
+    var annotation = ConfigurationProperties.class.getName();
+    scanner.addIncludeFilter(
+        (type, readers) -> type.getAnnotationMetadata().hasAnnotation(annotation));
     for (var properties : scanner.findCandidateComponents("io.memberlist.spring.internal")) {
       var name = String.valueOf(properties.getBeanClassName());
       BindableRuntimeHintsRegistrar.forTypes(ClassUtils.resolveClassName(name, classLoader))

@@ -12,11 +12,16 @@ import io.memberlist.spring.internal.actuate.MemberlistDescriptor;
 import io.memberlist.spring.internal.actuate.OperationDescriptors;
 import io.memberlist.spring.internal.cache.Intercepted;
 import io.memberlist.spring.test.AotBuild;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
@@ -146,6 +151,31 @@ class RuntimeHintsTest {
             RuntimeHintsPredicates.reflection()
                 .onMethodInvocation(MemberlistProperties.Join.Retry.class, "setDelay"))
         .accepts(hints);
+  }
+
+  /** An index of spring-context-indexer lists only the application's own classes. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void propertiesThatAreBoundAtFirstUseHaveHints(boolean indexed) throws Exception {
+    if (indexed) {
+      Files.writeString(
+          Files.createDirectory(folder.resolve("META-INF")).resolve("spring.components"),
+          "org.example.Shop=org.springframework.stereotype.Component");
+    }
+    var hints = new RuntimeHints();
+    try (var loader =
+        new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
+      new MemberlistRuntimeHints().registerHints(hints, loader);
+    }
+
+    var reflection = RuntimeHintsPredicates.reflection();
+    var prefix = "io.memberlist.spring.internal.";
+    var ownership = Class.forName(prefix + "ownership.MemberlistOwnershipProperties");
+    var requests = Class.forName(prefix + "request.MemberlistRequestsProperties");
+    var advice = Class.forName(prefix + "advice.MemberlistAdviceProperties");
+    assertThat(reflection.onMethodInvocation(ownership, "setMinMembers")).accepts(hints);
+    assertThat(reflection.onMethodInvocation(requests, "setTimeout")).accepts(hints);
+    assertThat(reflection.onMethodInvocation(advice, "setEnabled")).accepts(hints);
   }
 
   @Test
