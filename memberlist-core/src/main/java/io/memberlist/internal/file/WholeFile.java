@@ -5,6 +5,10 @@ import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
+import static java.nio.file.attribute.PosixFilePermission.GROUP_READ;
+import static java.nio.file.attribute.PosixFilePermission.GROUP_WRITE;
+import static java.nio.file.attribute.PosixFilePermission.OTHERS_READ;
+import static java.nio.file.attribute.PosixFilePermission.OTHERS_WRITE;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.Arrays;
 import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +38,40 @@ public final class WholeFile {
    * @throws IOException if writing failed, in which case the file has its old content
    */
   public static void write(Path file, String text) throws IOException {
+    write(file, text, false);
+  }
+
+  /**
+   * Like {@link #write(Path, String)}, but never lets the default ACL of the folder give anybody
+   * access. The format of the text must allow trailing spaces.
+   */
+  public static void writeSecret(Path file, String text) throws IOException {
+    write(file, text, groupHasMoreRights(file));
+  }
+
+  /**
+   * A replacement inherits the default ACL of its folder, which Java can neither see nor remove.
+   * Its entries get at most the group's rights, so they matter only if others lack some of those.
+   */
+  private static boolean groupHasMoreRights(Path file) throws IOException {
+    var view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+    if (view == null || !Files.exists(file)) {
+      return false;
+    }
+    var rights = view.readAttributes().permissions();
+    return (rights.contains(GROUP_READ) && !rights.contains(OTHERS_READ))
+        || (rights.contains(GROUP_WRITE) && !rights.contains(OTHERS_WRITE));
+  }
+
+  private static void write(Path file, String text, boolean inPlace) throws IOException {
     var target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
     var bytes = text.getBytes(StandardCharsets.UTF_8);
     // A blocking FileChannel call fails on a thread that has been interrupted, as at a shutdown.
     boolean interrupted = Thread.interrupted();
     try {
-      if (Files.isSymbolicLink(target) || !replace(target, bytes)) {
+      if (inPlace) {
+        overwriteInSteps(target, bytes);
+      } else if (Files.isSymbolicLink(target) || !replace(target, bytes)) {
         overwrite(target, bytes);
       }
     } finally {
@@ -134,6 +167,23 @@ public final class WholeFile {
     } catch (IOException e) {
       // Windows cannot open a folder. The file is complete in any case.
     }
+  }
+
+  /**
+   * Changes the content and the length in separate steps, of which the latter only adds or removes
+   * trailing spaces. A crash between them thus leaves the old or the new text.
+   */
+  private static void overwriteInSteps(Path file, byte[] bytes) throws IOException {
+    var before = Files.readAllBytes(file);
+    int length = Math.max(before.length, bytes.length);
+    overwrite(file, padded(before.length < length ? before : bytes, length));
+    overwrite(file, bytes);
+  }
+
+  private static byte[] padded(byte[] bytes, int length) {
+    var padded = Arrays.copyOf(bytes, length);
+    Arrays.fill(padded, bytes.length, length, (byte) ' ');
+    return padded;
   }
 
   private static void overwrite(Path file, byte[] bytes) throws IOException {

@@ -130,7 +130,7 @@ public final class KeyringFile {
       }
       // The lock keeps this write from overwriting newer keys that a key rotation has just saved.
       synchronized (keyring) {
-        WholeFile.write(file, json(keyring));
+        WholeFile.writeSecret(file, json(keyring));
       }
       return true;
     } catch (IOException e) {

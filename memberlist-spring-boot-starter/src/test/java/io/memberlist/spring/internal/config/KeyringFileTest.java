@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.memberlist.Config;
 import io.memberlist.Keyring;
@@ -14,10 +15,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +31,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.io.ByteArrayResource;
+import org.springframework.core.io.FileSystemResource;
 
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("sockets")
@@ -115,6 +120,35 @@ class KeyringFileTest {
 
     assertThat(file).content().isEqualTo(BOTH);
     assertThat(folder).isDirectoryNotContaining(path -> !path.equals(file));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rw-------", "rw-r-----", "rw-rw-r--"})
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs setfacl")
+  void theDefaultAclOfTheFolderGivesNobodyAccessToTheKeys(String rights) throws IOException {
+    Files.writeString(file, "[\"MDEyMzQ1Njc4OWFiY2RlZg==\"]");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(rights));
+    assumeTrue(
+        shell("setfacl -d -m u:12345:rw . && echo done").equals("done\n"),
+        "needs setfacl, and a file system with ACLs");
+    var ring = Keyring.of(ONE);
+    new KeyringFile(new FileSystemResource(file)).follow(ring);
+
+    ring.add(TWO);
+    assertThat(file).content().isEqualTo(BOTH);
+    ring.remove(TWO);
+
+    assertThat(file).content().isEqualTo("[\n  \"MDEyMzQ1Njc4OWFiY2RlZg==\"\n]\n");
+    assertThat(shell("getfacl -e keyring.json").lines())
+        .contains("user::rw-")
+        .noneMatch(line -> line.startsWith("user:12345") && !line.endsWith("#effective:---"));
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+        .isEqualTo(rights);
+  }
+
+  private String shell(String command) throws IOException {
+    var process = new ProcessBuilder("sh", "-c", command).directory(folder.toFile()).start();
+    return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 
   @ParameterizedTest
