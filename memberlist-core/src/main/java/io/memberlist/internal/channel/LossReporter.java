@@ -46,6 +46,18 @@ final class LossReporter {
    */
   private static final long MARGIN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+  /** A sender that has left may not know the members that joined this long before its shutdown. */
+  private static final long UNSEEN_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /**
+   * A clean shutdown is reported this much later. By then the sender's own frames have arrived, and
+   * this node knows the members that were joining at that time.
+   */
+  private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  /** About this many members at most report a clean shutdown, so large rollouts stay cheap. */
+  private static final int MOST_WITNESSES = 32;
+
   private static final long WORKER_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long STILL_AWAY = Long.MAX_VALUE;
 
@@ -132,7 +144,28 @@ final class LossReporter {
    * has left reports nothing, because no sender waits to tell it of a shutdown.
    */
   void failedAfterLeave(LinkReport link, long leftAt) {
-    var since = host.instant(leftAt - MARGIN_NANOS);
+    tellNewcomers(link, leftAt - MARGIN_NANOS);
+  }
+
+  /**
+   * Reports the last messages of a sender that has left and shut down to the members that it may
+   * not have known. Those that it knew have a link from it, and ignore the report.
+   */
+  void closedAfterLeave(LinkReport link) {
+    long now = host.uptime();
+    long since = now - UNSEEN_NANOS;
+    // To a node that has just started itself, all members look like newcomers.
+    if (since < 0 || link.lastMessageAt() < since || Channels.isForCoordination(link.channel())) {
+      return;
+    }
+    int members = host.allNodes().size();
+    if (members <= MOST_WITNESSES || host.random().nextInt(members) < MOST_WITNESSES) {
+      host.scheduleAt(now + SETTLE_NANOS, () -> tellNewcomers(link, since));
+    }
+  }
+
+  private void tellNewcomers(LinkReport link, long joinedAfter) {
+    var since = host.instant(joinedAfter);
     var newcomers =
         host.allNodes().stream()
             .filter(node -> !node.state().deadOrLeft() && node.stateChange().isAfter(since))

@@ -140,6 +140,10 @@ final class Receiver {
     var status = link.receive(data, handlerQueue, now);
     if (wasOpenEnded && !link.isOpenEnded() && !LossReporter.owns(link.channel)) {
       reportEnd(link);
+      if (link.lastMessageAt != Link.NEVER && hasLeft(link.sender)) {
+        var report = link.asReport(link.lastMessageAt);
+        reportsToMake.add(() -> lossReporter.closedAfterLeave(report));
+      }
     }
     if ((isNew || !wasOpenEnded) && link.isOpenEnded()) {
       verifySender(link);
