@@ -2,7 +2,9 @@ package io.memberlist.spring.internal.node;
 
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
+import io.memberlist.MemberlistException;
 import io.memberlist.Problem;
+import io.memberlist.TransportBindException;
 import io.memberlist.internal.net.CurrentSeeds;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.net.Seed;
@@ -14,6 +16,9 @@ import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.transport.Transport;
 import io.memberlist.transport.TransportFactory;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +66,7 @@ final class Exposure
 
   private final Seeds seeds;
   private volatile @Nullable Tripwire tripwire;
+  private transient volatile @Nullable DatagramSocket reservation;
 
   Exposure(ConfigurableApplicationContext context, MemberlistProperties properties, Seeds seeds) {
     this.context = context;
@@ -77,11 +83,12 @@ final class Exposure
       return config;
     }
     var address = loopbackFor(config);
+    boolean reservesPort = config.advertiseAddr() == null && !address.equals(LOOPBACK);
     seeds.confineTo(address);
     context.addApplicationListener(new RemoteMemberAlarm());
     return config.toBuilder()
         .bindAddr(address)
-        .transportFactory(new Confined(config.transportFactory()))
+        .transportFactory(new Confined(config.transportFactory(), reservesPort))
         .build();
   }
 
@@ -181,8 +188,10 @@ final class Exposure
   private final class Confined implements TransportFactory {
 
     private final TransportFactory transports;
+    private final boolean reservesPort;
 
-    Confined(TransportFactory transports) {
+    Confined(TransportFactory transports, boolean reservesPort) {
+      this.reservesPort = reservesPort;
       this.transports = transports;
     }
 
@@ -199,14 +208,36 @@ final class Exposure
         stop();
         // No other machine knows a port that was chosen at random.
         if (transport.boundPort() == node.bindPort()) {
+          reservation = reservesPort ? reserve(node) : null;
           var threads = WorkerThreads.of(context.getEnvironment(), node.nodeName(), "tripwire");
           tripwire = Tripwire.onThisMachine(node.bindPort(), threads);
         }
         return transport;
       } catch (RuntimeException | Error e) {
+        stop();
         transport.shutdown();
         throw e;
       }
+    }
+  }
+
+  /**
+   * Takes the port on 127.0.0.1 too, for a node whose seeds have put it on another loopback
+   * address. Two instances could otherwise have the same port, and each be the first member.
+   */
+  private static @Nullable DatagramSocket reserve(TransportFactory.Context node) {
+    try {
+      return new DatagramSocket(new InetSocketAddress(LOOPBACK, node.bindPort()));
+    } catch (SocketException e) {
+      if (!new TransportBindException("UDP", LOOPBACK, node.bindPort(), e).portInUse()) {
+        return null; // This machine has no such address, so no instance listens there.
+      }
+      throw new MemberlistException(
+          ("Port %s on %s is already in use, probably by an instance that this one would not find,"
+                  + " because its seeds are on %s. Give all instances the same"
+                  + " 'memberlist.join.seeds', or set another 'memberlist.bind-port'.")
+              .formatted(node.bindPort(), LOOPBACK, node.bindAddr()),
+          e);
     }
   }
 
@@ -227,6 +258,11 @@ final class Exposure
     tripwire = null;
     if (current != null) {
       current.close();
+    }
+    var reserved = reservation;
+    reservation = null;
+    if (reserved != null) {
+      reserved.close();
     }
   }
 

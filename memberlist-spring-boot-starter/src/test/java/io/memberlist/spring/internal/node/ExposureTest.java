@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.node;
 import static io.memberlist.spring.internal.node.Nodes.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.memberlist.Config;
 import io.memberlist.Keyring;
@@ -135,6 +136,52 @@ class ExposureTest {
       application(settings + " " + remedy)
           .run(context -> assertThat(node(context).config().bindAddr()).isNotEqualTo("127.0.0.1"));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', [::1]", "[::1], ''", "127.0.0.2, ''", "127.0.0.2, [::1]"})
+  void twoInstancesDoNotShareAPortOnDifferentLoopbackAddresses(String first, String second) {
+    assumeTrue(canListenOn(first) && canListenOn(second), "needs further loopback addresses");
+    int port = Ports.free();
+
+    withSeed(first, port)
+        .run(
+            one -> {
+              assertThat(one).hasNotFailed();
+              withSeed(second, port)
+                  .run(
+                      two ->
+                          assertThat(two)
+                              .getFailure()
+                              .hasStackTraceContaining(port + " on 127.0.0.1 is already in use"));
+            });
+
+    withSeed(second, port).run(alone -> assertThat(alone).hasNotFailed());
+  }
+
+  @Test
+  void anInstanceOnAnotherLoopbackAddressRestartsAndIsJoined() {
+    assumeTrue(canListenOn("[::1]"), "needs IPv6");
+    int port = Ports.free();
+
+    withSeed("[::1]", port)
+        .run(
+            one -> {
+              node(one).shutdown();
+              node(one).start();
+              running("name=two bind-port=0 join.seeds=[::1]:" + port)
+                  .run(two -> await().until(() -> node(two).numMembers() == 2));
+            });
+  }
+
+  private static boolean canListenOn(String host) {
+    var ip = IpAddress.parse(host.replaceAll("[\\[\\]]", ""));
+    return ip == null || MachineAddress.canBind(IpAddress.inetAddress(ip));
+  }
+
+  private static ApplicationContextRunner withSeed(String host, int port) {
+    return running(
+        "bind-port=" + port + (host.isEmpty() ? "" : " join.seeds=" + host + ":" + port));
   }
 
   @ParameterizedTest
