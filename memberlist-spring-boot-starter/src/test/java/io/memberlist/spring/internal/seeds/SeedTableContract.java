@@ -22,6 +22,8 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -70,6 +72,18 @@ abstract class SeedTableContract {
     assertThat(table().renew(B)).isEmpty();
     assertThat(names()).containsExactly("b");
     table().renew(A);
+    assertThat(table().renew(B)).containsExactly(A);
+  }
+
+  /** Some databases give their local time, which jumps by an hour when the clocks change. */
+  @ParameterizedTest
+  @ValueSource(ints = {3_600_000, -3_600_000})
+  void instancesFindEachOtherAfterAJumpOfTheClock(int millis) throws SQLException {
+    table().renew(A);
+    Sql.run(dataSource(), "UPDATE memberlist_seeds SET expires_at = expires_at + " + millis);
+
+    assertThat(table().renew(B)).contains(A);
+    assertThat(table().renew(A)).containsExactly(B);
     assertThat(table().renew(B)).containsExactly(A);
   }
 
