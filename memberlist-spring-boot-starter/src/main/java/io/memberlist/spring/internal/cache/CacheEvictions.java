@@ -317,6 +317,10 @@ public final class CacheEvictions
     return waitTimeouts.get();
   }
 
+  long overtakingEvents() {
+    return repeats.overtakingEvents();
+  }
+
   /**
    * Returns how often too many evictions have waited for a transaction or the node. The other
    * members then clear the whole cache instead.

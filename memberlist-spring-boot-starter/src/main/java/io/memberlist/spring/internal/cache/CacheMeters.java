@@ -36,6 +36,11 @@ final class CacheMeters implements MeterBinder, AutoCloseable {
                 "memberlist.cache.wait.timeouts", evictions, CacheEvictions::waitTimeouts)
             .description("Cluster events that stopped waiting for their sender's evictions");
     meters.put(timeouts.tags(tags).register(registry), registry);
+    var overtaken =
+        FunctionCounter.builder(
+                "memberlist.cache.repeats.overtaken", evictions, CacheEvictions::overtakingEvents)
+            .description("Times that cluster events went ahead of a reactive commit's evictions");
+    meters.put(overtaken.tags(tags).register(registry), registry);
     var ofCaches = new ConcurrentHashMap<String, List<Meter>>();
     evictions.watchNames(
         cache -> {

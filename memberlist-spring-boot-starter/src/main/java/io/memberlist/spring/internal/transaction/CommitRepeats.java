@@ -72,7 +72,7 @@ public final class CommitRepeats implements AutoCloseable {
   /** The repeats that have been sent ahead of cluster events since the timer last ran. */
   private int earlyRepeats;
 
-  private boolean loggedBound;
+  private long overtakingEvents;
   private boolean pausing;
   private boolean scheduled;
   private boolean closed;
@@ -190,14 +190,18 @@ public final class CommitRepeats implements AutoCloseable {
       earlyRepeats += batch.size();
       dueAfter = NONE;
       send(batch); // Under the lock, so that no other event finds nothing due and goes first.
-    } else if (!loggedBound) {
-      loggedBound = true;
+    } else if (overtakingEvents++ == 0) {
       log.warn(
           "Reactive transactions repeat more than {} cache evictions in {} ms, so their cluster"
               + " events may arrive before those repeats. Put new values into the events",
           MOST_EARLY_REPEATS,
           PAUSE_MILLIS);
     }
+  }
+
+  /** Returns how often cluster events have gone ahead of repeats, because of the bound. */
+  public synchronized long overtakingEvents() {
+    return overtakingEvents;
   }
 
   private void endPause() {

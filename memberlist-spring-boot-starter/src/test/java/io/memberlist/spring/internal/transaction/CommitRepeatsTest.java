@@ -133,6 +133,7 @@ class CommitRepeatsTest {
           .hasSizeLessThanOrEqualTo(CommitRepeats.MOST_EARLY_REPEATS + 50);
       timer.remove().run();
     }
+    assertThat(repeats.overtakingEvents()).isBetween(2L, 2L * 99);
   }
 
   @Test
