@@ -1,7 +1,6 @@
 package io.memberlist.spring.internal.node;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
@@ -29,17 +28,18 @@ final class ActuatorPath {
     }
     var parts =
         separatePort
-            ? Stream.of("management.server.base-path")
+            ? List.of("management.server.base-path")
             : context instanceof WebApplicationContext
-                ? Stream.of("server.servlet.context-path", "spring.mvc.servlet.path")
-                : Stream.of("spring.webflux.base-path");
+                ? List.of("server.servlet.context-path", "spring.mvc.servlet.path")
+                : List.of("spring.webflux.base-path");
     var environment = context.getEnvironment();
-    var path =
-        parts
-                .map(name -> stripTrailingSlash(environment.getProperty(name, "")))
-                .collect(Collectors.joining())
-            + stripTrailingSlash(
-                environment.getProperty("management.endpoints.web.base-path", DEFAULT_PATH));
+    var path = "";
+    for (var name : parts) {
+      path += stripTrailingSlash(environment.getProperty(name, ""));
+    }
+    path +=
+        stripTrailingSlash(
+            environment.getProperty("management.endpoints.web.base-path", DEFAULT_PATH));
     return path.equals(DEFAULT_PATH) ? null : path.isEmpty() ? "/" : path;
   }
 

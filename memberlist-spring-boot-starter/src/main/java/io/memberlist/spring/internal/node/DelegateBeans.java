@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -28,21 +27,21 @@ import org.springframework.util.function.SingletonSupplier;
 final class DelegateBeans {
 
   private final ListableBeanFactory beanFactory;
-  private final BooleanSupplier ended;
+  private final EventQueue queue;
   private final List<SingletonSupplier<?>> lookups = new ArrayList<>();
 
   /**
-   * Creates an instance. Once {@code ended} returns true, the application is closing and gets no
-   * more membership events, conflicts or messages.
+   * Creates an instance. Once the queue has ended, the application is closing and gets no more
+   * membership events, conflicts or messages.
    */
-  DelegateBeans(ListableBeanFactory beanFactory, BooleanSupplier ended) {
+  DelegateBeans(ListableBeanFactory beanFactory, EventQueue queue) {
     this.beanFactory = beanFactory;
-    this.ended = ended;
+    this.queue = queue;
   }
 
   /** Returns whether notifications to delegates have ended because the application is closing. */
   boolean haveEnded() {
-    return ended.getAsBoolean();
+    return queue.hasEnded();
   }
 
   /**
@@ -52,7 +51,7 @@ final class DelegateBeans {
    */
   void applyTo(Config.Builder builder, EventDelegate restartOnFailure) {
     var events = lazily(() -> eventDelegates(restartOnFailure));
-    builder.events(new CompositeEventDelegate(until(ended, events)));
+    builder.events(new CompositeEventDelegate(until(queue, events)));
     if (isDeclared(AliveDelegate.class)) {
       builder.alive(new CompositeAliveDelegate(beans(AliveDelegate.class)));
     }
@@ -60,7 +59,7 @@ final class DelegateBeans {
       builder.merge(new CompositeMergeDelegate(beans(MergeDelegate.class)));
     }
     if (isDeclared(ConflictDelegate.class)) {
-      builder.conflict(new CompositeConflictDelegate(until(ended, beans(ConflictDelegate.class))));
+      builder.conflict(new CompositeConflictDelegate(until(queue, beans(ConflictDelegate.class))));
     }
     if (isDeclared(PingDelegate.class)) {
       builder.ping(new CompositePingDelegate(beans(PingDelegate.class)));
@@ -72,7 +71,9 @@ final class DelegateBeans {
 
   /** Creates the beans now, so that the node's own threads never wait for one to be created. */
   void resolve() {
-    lookups.forEach(SingletonSupplier::obtain);
+    for (var lookup : lookups) {
+      lookup.obtain();
+    }
   }
 
   /**
@@ -101,20 +102,20 @@ final class DelegateBeans {
       Config config,
       @Nullable MemberlistEventPublisher publisher,
       EventDelegate restartOnFailure,
-      BooleanSupplier ended) {
+      EventQueue queue) {
     if (config.events() instanceof CompositeEventDelegate) {
       return config;
     }
     var events = wrap(EventDelegate.class, config.events(), publisher, restartOnFailure);
     var conflicts = wrap(ConflictDelegate.class, config.conflict(), publisher);
     return config.toBuilder()
-        .events(new CompositeEventDelegate(until(ended, () -> events)))
-        .conflict(new CompositeConflictDelegate(until(ended, () -> conflicts)))
+        .events(new CompositeEventDelegate(until(queue, () -> events)))
+        .conflict(new CompositeConflictDelegate(until(queue, () -> conflicts)))
         .build();
   }
 
-  private static <T> Supplier<List<T>> until(BooleanSupplier ended, Supplier<List<T>> delegates) {
-    return () -> ended.getAsBoolean() ? List.of() : delegates.get();
+  private static <T> Supplier<List<T>> until(EventQueue queue, Supplier<List<T>> delegates) {
+    return () -> queue.hasEnded() ? List.of() : delegates.get();
   }
 
   private boolean isDeclared(Class<?> type) {

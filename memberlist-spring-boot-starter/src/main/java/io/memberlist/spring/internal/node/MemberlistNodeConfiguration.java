@@ -162,7 +162,7 @@ public final class MemberlistNodeConfiguration {
     var builder = factory.builder();
     var keyProblem = factory.addKeys(builder, keyring.getIfAvailable());
     boolean messages = properties.getEvents().isEnabled() && properties.getEvents().isMessages();
-    var delegates = new DelegateBeans(beans, queue::hasEnded);
+    var delegates = new DelegateBeans(beans, queue);
     builder.delegate(
         new NodeDelegate(
             delegates,
@@ -239,7 +239,7 @@ public final class MemberlistNodeConfiguration {
               config,
               publisher.getIfAvailable(),
               JoiningLifecycle.restartOnFailure(lifecycle),
-              queue::hasEnded);
+              queue);
       // The node's threads inherit the context class loader, so use the application's. The
       // current one is Tomcat's if a servlet filter injects the node.
       var node = Guard.withClassLoader(beans.getBeanClassLoader(), () -> Memberlist.of(complete));

@@ -26,7 +26,8 @@ final class StartupLog {
   static void log(Memberlist memberlist, @Nullable Preset preset, List<String> seeds) {
     var config = memberlist.config();
     var address = memberlist.localNode().addressText();
-    int keys = memberlist.keyring().map(ring -> ring.size()).orElse(0);
+    var keyring = memberlist.keyring();
+    int keys = keyring.isPresent() ? keyring.get().size() : 0;
     log.atInfo()
         .addKeyValue("memberlist.node", config.name())
         .addKeyValue("memberlist.address", address)
