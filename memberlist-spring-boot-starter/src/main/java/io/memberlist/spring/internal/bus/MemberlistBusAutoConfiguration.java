@@ -6,6 +6,7 @@ import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import io.memberlist.spring.internal.boot3.Jackson2Mapping;
 import io.memberlist.spring.internal.codec.JsonClusterEventCodec;
 import io.memberlist.spring.internal.json.Jackson3Mapping;
+import io.memberlist.spring.internal.node.FeatureNode;
 import io.memberlist.spring.internal.relay.LossMeters;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringBootVersion;
@@ -14,7 +15,6 @@ import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.BusConsumer;
 import org.springframework.cloud.bus.BusProperties;
@@ -50,8 +50,7 @@ public final class MemberlistBusAutoConfiguration {
 
   @Bean
   @Lazy(false)
-  @ConditionalOnBean(MemberlistAutoConfiguration.class)
-  @ConditionalOnSingleCandidate(Memberlist.class)
+  @ConditionalOnBean(name = FeatureNode.BEAN_NAME)
   MemberlistBusBridge memberlistBusBridge(
       Memberlist node,
       BusConsumer consumer,
@@ -85,8 +84,7 @@ public final class MemberlistBusAutoConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "io.micrometer.core.instrument.binder.MeterBinder")
-  @ConditionalOnBean(MemberlistAutoConfiguration.class)
-  @ConditionalOnSingleCandidate(Memberlist.class)
+  @ConditionalOnBean(name = FeatureNode.BEAN_NAME)
   static class Meters {
 
     @Bean

@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.events;
 
-import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
@@ -33,8 +32,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Auto-configuration for cluster-wide application events. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
-@ConditionalOnBean(MemberlistAutoConfiguration.class)
-@ConditionalOnSingleCandidate(Memberlist.class)
+@ConditionalOnBean(name = FeatureNode.BEAN_NAME)
 @ConditionalOnSwitch(value = "memberlist.cluster-events.enabled", byDefault = true)
 @EnableConfigurationProperties(MemberlistClusterEventsProperties.class)
 public final class MemberlistClusterEventsAutoConfiguration {

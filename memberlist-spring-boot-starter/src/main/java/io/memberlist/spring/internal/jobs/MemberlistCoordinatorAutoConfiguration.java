@@ -7,6 +7,7 @@ import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.node.AnnouncedTags;
+import io.memberlist.spring.internal.node.FeatureNode;
 import io.memberlist.spring.internal.node.InstanceState;
 import io.memberlist.spring.internal.node.ServiceAnnouncement;
 import io.memberlist.spring.internal.ownership.MemberlistOwnershipAutoConfiguration;
@@ -16,7 +17,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -27,8 +27,7 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 /** Auto-configuration for choosing a coordinator among the instances of the application. */
 @AutoConfiguration(
     after = {MemberlistAutoConfiguration.class, MemberlistOwnershipAutoConfiguration.class})
-@ConditionalOnBean(MemberlistAutoConfiguration.class)
-@ConditionalOnSingleCandidate(Memberlist.class)
+@ConditionalOnBean(name = FeatureNode.BEAN_NAME)
 @EnableConfigurationProperties(MemberlistCoordinatorProperties.class)
 public final class MemberlistCoordinatorAutoConfiguration {
 

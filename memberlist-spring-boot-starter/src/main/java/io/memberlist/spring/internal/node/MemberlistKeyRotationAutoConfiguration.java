@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.node;
 
-import io.memberlist.Memberlist;
 import io.memberlist.cluster.keys.KeyRotation;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.ConditionalOnSwitch;
@@ -9,15 +8,13 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 /** Auto-configuration that lets the node take part in changing the key of the whole cluster. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnSwitch("memberlist.encryption.rotation.enabled")
-@ConditionalOnBean(MemberlistAutoConfiguration.class)
-@ConditionalOnSingleCandidate(Memberlist.class)
+@ConditionalOnBean(name = FeatureNode.BEAN_NAME)
 public final class MemberlistKeyRotationAutoConfiguration {
 
   MemberlistKeyRotationAutoConfiguration() {}

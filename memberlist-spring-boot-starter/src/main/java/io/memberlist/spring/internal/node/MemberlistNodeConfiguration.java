@@ -121,8 +121,8 @@ public final class MemberlistNodeConfiguration {
     return new Exposure(context, properties, seeds);
   }
 
-  /** Is absent beside several nodes without a primary one, as the features are. */
-  @Bean
+  /** Is absent beside several nodes without a primary one, and the features with it. */
+  @Bean(FeatureNode.BEAN_NAME)
   @Lazy
   @ConditionalOnSingleCandidate(Memberlist.class)
   FeatureNode memberlistFeatureNode(Memberlist memberlist) {

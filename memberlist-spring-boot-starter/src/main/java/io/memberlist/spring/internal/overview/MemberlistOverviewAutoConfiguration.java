@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.overview;
 
-import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.cache.UnsharedCaches;
@@ -14,7 +13,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -26,8 +24,7 @@ import org.springframework.context.annotation.Lazy;
  * second instance appears.
  */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
-@ConditionalOnBean(MemberlistAutoConfiguration.class)
-@ConditionalOnSingleCandidate(Memberlist.class)
+@ConditionalOnBean(name = FeatureNode.BEAN_NAME)
 public final class MemberlistOverviewAutoConfiguration {
 
   MemberlistOverviewAutoConfiguration() {}

@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.ownership;
 
-import io.memberlist.Memberlist;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.ConditionalOnSwitch;
@@ -16,7 +15,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -29,8 +27,7 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
  * so an instance owns keys only if the application uses {@link Ownership} or listens for its event.
  */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
-@ConditionalOnBean(MemberlistAutoConfiguration.class)
-@ConditionalOnSingleCandidate(Memberlist.class)
+@ConditionalOnBean(name = FeatureNode.BEAN_NAME)
 public final class MemberlistOwnershipAutoConfiguration implements SmartInitializingSingleton {
 
   // Transient, so that a JSON mapper that reads fields does not reach the encryption keys.

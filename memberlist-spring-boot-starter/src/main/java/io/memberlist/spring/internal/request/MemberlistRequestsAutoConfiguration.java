@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.request;
 
-import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.node.FeatureNode;
@@ -9,7 +8,6 @@ import io.memberlist.spring.request.ClusterRequests;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.DependsOn;
@@ -20,8 +18,7 @@ import org.springframework.context.annotation.Lazy;
  * something asks for {@link ClusterRequests} or has a {@link ClusterRequestHandler}.
  */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
-@ConditionalOnBean(MemberlistAutoConfiguration.class)
-@ConditionalOnSingleCandidate(Memberlist.class)
+@ConditionalOnBean(name = FeatureNode.BEAN_NAME)
 public final class MemberlistRequestsAutoConfiguration implements SmartInitializingSingleton {
 
   // Transient, so that a JSON mapper that reads fields does not reach the encryption keys.

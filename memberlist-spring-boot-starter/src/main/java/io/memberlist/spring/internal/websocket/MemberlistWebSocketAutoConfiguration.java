@@ -1,11 +1,11 @@
 package io.memberlist.spring.internal.websocket;
 
-import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.aot.FrozenSettings;
+import io.memberlist.spring.internal.node.FeatureNode;
 import io.memberlist.spring.internal.node.MemberlistDiscoveryProperties;
 import io.memberlist.spring.internal.relay.LossMeters;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -23,8 +22,7 @@ import org.springframework.context.annotation.Lazy;
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnClass(name = "org.springframework.messaging.simp.SimpMessagingTemplate")
 @ConditionalOnSwitch("memberlist.websocket.enabled")
-@ConditionalOnBean(MemberlistAutoConfiguration.class)
-@ConditionalOnSingleCandidate(Memberlist.class)
+@ConditionalOnBean(name = FeatureNode.BEAN_NAME)
 public final class MemberlistWebSocketAutoConfiguration {
 
   MemberlistWebSocketAutoConfiguration() {}
