@@ -21,7 +21,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -277,10 +276,12 @@ final class Setting<T> {
    */
   static Setting<?> named(String name) {
     var normalized = name.replace("-", "");
-    return withTextForm()
-        .filter(setting -> setting.name.equalsIgnoreCase(normalized))
-        .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("there is no such setting"));
+    for (var setting : ALL) {
+      if (setting.parser != null && setting.name.equalsIgnoreCase(normalized)) {
+        return setting;
+      }
+    }
+    throw new IllegalArgumentException("there is no such setting");
   }
 
   /** Returns a new array with the preset's value of every setting. */
@@ -330,10 +331,19 @@ final class Setting<T> {
     put(values, unset || parser == null ? null : parser.apply(text));
   }
 
-  /** Returns a violation if the value breaks this setting's constraint. */
-  Optional<Violation> check(Object[] values) {
-    return Optional.ofNullable(get(values))
-        .map(validator)
-        .map(reason -> new Violation(name, SettingText.of(get(values)), reason));
+  /** Returns a new list with a violation for each value that breaks its setting's constraint. */
+  static List<Violation> check(Object[] values) {
+    var violations = new ArrayList<Violation>();
+    for (var setting : ALL) {
+      var reason = setting.validate(values);
+      if (reason != null) {
+        violations.add(new Violation(setting.name, SettingText.of(setting.get(values)), reason));
+      }
+    }
+    return violations;
+  }
+
+  private @Nullable String validate(Object[] values) {
+    return values[slot] == null ? null : validator.apply(get(values));
   }
 }

@@ -25,6 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -139,14 +141,18 @@ public final class NetTransport implements Transport {
       threads.add(
           newThread("accept-" + i, packets, "accept a stream", () -> accept(listening, streams)));
     }
-    threads.forEach(Thread::start);
+    for (var thread : threads) {
+      thread.start();
+    }
   }
 
   private Thread newThread(
       String role, PacketListener listener, String description, ReceiveLoop.Step step) {
-    var loop = new ReceiveLoop(description, step, this::isStopped, untilStopped(stopped));
+    BooleanSupplier isStopped = this::isStopped;
+    Consumer<Throwable> onFailure = listener::onFailure;
+    var loop = new ReceiveLoop(description, step, isStopped, untilStopped(stopped));
     return Guard.newDaemonThread(
-        nodeName, role, () -> Guard.runEssential(loop, this::isStopped, listener::onFailure));
+        nodeName, role, () -> Guard.runEssential(loop, isStopped, onFailure));
   }
 
   /** Returns a pause that ends early when the latch is released. */

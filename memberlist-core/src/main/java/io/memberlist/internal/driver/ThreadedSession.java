@@ -33,6 +33,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,8 +122,10 @@ final class ThreadedSession implements Session {
   }
 
   private Thread essentialThread(String role, Runnable body) {
+    BooleanSupplier isClosing = this::isClosing;
+    Consumer<Throwable> fail = this::fail;
     return Guard.newDaemonThread(
-        localNode.config().name(), role, () -> Guard.runEssential(body, () -> closing, this::fail));
+        localNode.config().name(), role, () -> Guard.runEssential(body, isClosing, fail));
   }
 
   /**

@@ -76,14 +76,12 @@ final class NodeHealth implements Supplier<HealthReport> {
                       publishers.stream().flatMap(each -> each.problems().stream()),
                       FeatureStatus.problemsOfAll(beans).stream())
                   .toList();
-      beans
-          .getBeansOfType(Memberlist.class)
-          .forEach(
-              (name, node) ->
-                  checks.put(
-                      name,
-                      new NodeHealth(
-                          node, settings, unknown, board, problems, () -> WrappedNodes.now(node))));
+      for (var bean : beans.getBeansOfType(Memberlist.class).entrySet()) {
+        var node = bean.getValue();
+        checks.put(
+            bean.getKey(),
+            new NodeHealth(node, settings, unknown, board, problems, () -> WrappedNodes.now(node)));
+      }
     }
     return new HealthChecks(checks);
   }

@@ -45,15 +45,15 @@ final class NodeMeters
   @Override
   public synchronized void bindTo(MeterRegistry registry) {
     var nodes = beans.getBeansOfType(Memberlist.class);
-    nodes.forEach(
-        (name, node) -> {
-          boolean isPrimary = name.equals(DEFAULT_BEAN_NAME) || nodes.size() == 1;
-          var bound = meters.computeIfAbsent(name, key -> meters(key, node, isPrimary));
-          bound.bindTo(registry);
-          if (isPrimary) {
-            primary = bound;
-          }
-        });
+    for (var node : nodes.entrySet()) {
+      boolean isPrimary = node.getKey().equals(DEFAULT_BEAN_NAME) || nodes.size() == 1;
+      var bound =
+          meters.computeIfAbsent(node.getKey(), name -> meters(name, node.getValue(), isPrimary));
+      bound.bindTo(registry);
+      if (isPrimary) {
+        primary = bound;
+      }
+    }
   }
 
   private MemberlistMetrics meters(String name, Memberlist node, boolean isPrimary) {

@@ -179,7 +179,9 @@ public final class MemberlistNodeConfiguration {
     if (WorkerThreads.areVirtual(environment)) {
       builder.streamThreads(WorkerThreads.of(environment, factory.name(), "stream"));
     }
-    customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
+    for (var customizer : customizers.orderedStream().toList()) {
+      customizer.customize(builder);
+    }
     if (TestMode.expectsLoopback(environment)) {
       builder.rejoinSeeds(seeds.forRejoin()); // A customizer's would lead to running instances.
     }
