@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.actuate;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.internal.ConditionalOnNotInherited;
 import io.memberlist.spring.internal.node.MemberlistEventPublisher;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -11,7 +12,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 
 /** Auto-configuration that binds the node's meters to every registry. */
@@ -21,7 +21,7 @@ import org.springframework.context.annotation.Bean;
 public final class MemberlistMetricsAutoConfiguration {
 
   @Bean
-  @ConditionalOnMissingBean
+  @ConditionalOnNotInherited
   NodeMeters memberlistNodeMetersOfStarter(
       ListableBeanFactory beans,
       MemberlistProperties properties,
@@ -34,7 +34,7 @@ public final class MemberlistMetricsAutoConfiguration {
   }
 
   @Bean
-  @ConditionalOnMissingBean
+  @ConditionalOnNotInherited
   ClusterMeters memberlistClusterMetersOfStarter(
       ListableBeanFactory beans, MemberlistProperties properties) {
     return new ClusterMeters(beans, properties.getMetricLabels());

@@ -2,11 +2,11 @@ package io.memberlist.spring.internal.actuate;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.ConditionalOnNotInherited;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -21,7 +21,7 @@ public final class MemberlistSanitizingAutoConfiguration {
 
   @Bean
   @Lazy
-  @ConditionalOnMissingBean
+  @ConditionalOnNotInherited
   KeySanitizer memberlistSanitizerOfStarter(
       ConfigurableEnvironment environment, ObjectProvider<Memberlist> nodes) {
     return new KeySanitizer(environment, nodes);

@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.cache;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.internal.ConditionalOnNotInherited;
 import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.events.MemberlistClusterEventsAutoConfiguration;
 import io.micrometer.core.instrument.Tag;
@@ -15,7 +16,6 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
 import org.springframework.boot.cache.metrics.CacheMetricsRegistrar;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -67,7 +67,7 @@ public final class MemberlistCacheEvictionAutoConfiguration {
      * therefore binds its properties directly and looks up other beans lazily.
      */
     @Bean
-    @ConditionalOnMissingBean
+    @ConditionalOnNotInherited
     static CacheEvictions memberlistCacheEvictions(
         Environment environment,
         ObjectProvider<ClusterEventPublisher> publishers,

@@ -22,10 +22,8 @@ final class EventTypesAotProcessor implements BeanRegistrationAotProcessor {
   @Override
   public @Nullable BeanRegistrationAotContribution processAheadOfTime(RegisteredBean bean) {
     var name = bean.getBeanName();
-    if (!name.equals(MemberlistClusterEventsAutoConfiguration.TYPES)
-        || bean.resolveInstantiationDescriptor().executable().getDeclaringClass()
-            != MemberlistClusterEventsAutoConfiguration.class) {
-      return null; // The bean is not the starter's own ClusterEventTypes.
+    if (!name.equals(MemberlistClusterEventsAutoConfiguration.TYPES)) {
+      return null;
     }
     var types = bean.getBeanFactory().getBean(name, ClusterEventTypes.class).all();
     return BeanRegistrationAotContribution.withCustomCodeFragments(

@@ -4,6 +4,7 @@ import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.cluster.ReactiveClusterEventPublisher;
+import io.memberlist.spring.internal.ConditionalOnNotInherited;
 import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.boot3.Jackson2Mapping;
 import io.memberlist.spring.internal.codec.JsonClusterEventCodec;
@@ -49,7 +50,7 @@ public final class MemberlistClusterEventsAutoConfiguration {
    */
   @Bean(TYPES)
   @Lazy
-  @ConditionalOnMissingBean
+  @ConditionalOnNotInherited
   ClusterEventTypes memberlistClusterEventTypes(
       ApplicationContext context, Environment environment) {
     List<String> packages =

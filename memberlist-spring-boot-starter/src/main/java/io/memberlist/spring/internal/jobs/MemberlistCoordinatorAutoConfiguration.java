@@ -5,6 +5,7 @@ import io.memberlist.Tags;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.internal.ApplicationInstances;
+import io.memberlist.spring.internal.ConditionalOnNotInherited;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.node.AnnouncedTags;
 import io.memberlist.spring.internal.node.FeatureNode;
@@ -82,7 +83,7 @@ public final class MemberlistCoordinatorAutoConfiguration {
   }
 
   @Bean
-  @ConditionalOnMissingBean
+  @ConditionalOnNotInherited
   static RunOnCoordinatorPostProcessor memberlistRunOnCoordinatorPostProcessor(
       ObjectProvider<MemberlistCoordinator> coordinator) {
     return new RunOnCoordinatorPostProcessor(coordinator::getObject);

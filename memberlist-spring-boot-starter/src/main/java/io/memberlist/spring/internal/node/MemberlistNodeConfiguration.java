@@ -13,6 +13,7 @@ import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.internal.CheckedProperties;
 import io.memberlist.spring.internal.ConditionalOnFile;
 import io.memberlist.spring.internal.ConditionalOnFile.OnFile;
+import io.memberlist.spring.internal.ConditionalOnNotInherited;
 import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.TestMode;
 import io.memberlist.spring.internal.config.CompositeConnectionDetails;
@@ -93,7 +94,7 @@ public final class MemberlistNodeConfiguration {
   /** Creates the announcement eagerly, because it must exist before the node starts. */
   @Bean
   @Lazy(false)
-  @ConditionalOnMissingBean
+  @ConditionalOnNotInherited
   @ConditionalOnSwitch(
       value = {"memberlist.discovery.enabled", "memberlist.discovery.register"},
       byDefault = true)
@@ -106,7 +107,7 @@ public final class MemberlistNodeConfiguration {
   }
 
   @Bean
-  @ConditionalOnMissingBean
+  @ConditionalOnNotInherited
   EventQueue memberlistEventQueue(MemberlistProperties properties) {
     return new EventQueue(properties);
   }
@@ -200,7 +201,7 @@ public final class MemberlistNodeConfiguration {
   }
 
   @Bean
-  @ConditionalOnMissingBean
+  @ConditionalOnNotInherited
   @ConditionalOnSingleCandidate(Memberlist.class)
   @ConditionalOnSwitch(value = "memberlist.events.enabled", byDefault = true)
   MemberlistEventPublisher memberlistEventPublisher(
@@ -277,7 +278,7 @@ public final class MemberlistNodeConfiguration {
     }
 
     @Bean
-    @ConditionalOnMissingBean
+    @ConditionalOnNotInherited
     MemberlistShutdownLifecycle memberlistShutdownLifecycle(
         FeatureNode features, EventQueue queue) {
       return new MemberlistShutdownLifecycle(features.node(), queue);

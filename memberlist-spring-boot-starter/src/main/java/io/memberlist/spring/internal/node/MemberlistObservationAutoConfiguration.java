@@ -1,13 +1,13 @@
 package io.memberlist.spring.internal.node;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.ConditionalOnNotInherited;
 import io.micrometer.observation.ObservationRegistry;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 
 /** Auto-configuration for observing joins, leaves and reliable sends. */
@@ -23,16 +23,13 @@ public final class MemberlistObservationAutoConfiguration {
 
   MemberlistObservationAutoConfiguration() {}
 
-  /** Has a type of its own, so that other decorators do not replace it. */
-  interface ObservingDecorator extends NodeDecorator {}
-
   /**
    * Looks up its dependencies lazily, because the registry's handlers may depend on the node, and
    * most applications observe nothing during startup.
    */
   @Bean
-  @ConditionalOnMissingBean
-  ObservingDecorator memberlistObservationOfStarter(
+  @ConditionalOnNotInherited
+  NodeDecorator memberlistObservationOfStarter(
       ObjectProvider<ObservationRegistry> registry, BeanFactory beans, JoinBoard board) {
     return node -> new ObservedMemberlist(node, registry, beans, board);
   }

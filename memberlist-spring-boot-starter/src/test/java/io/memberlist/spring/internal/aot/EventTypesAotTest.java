@@ -19,7 +19,6 @@ import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContextInitializer;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -59,14 +58,6 @@ class EventTypesAotTest {
   @ClusterEvent("chosen")
   record Chosen() {}
 
-  @Configuration(proxyBeanMethods = false)
-  static class OwnTypes {
-    @Bean
-    ClusterEventTypes memberlistClusterEventTypes() {
-      return new ClusterEventTypes(List.of(Chosen.class));
-    }
-  }
-
   /** The application as it starts, where nothing could be found any more. */
   public static final class Start {
 
@@ -103,12 +94,5 @@ class EventTypesAotTest {
     assertThat(reflection.onMethodInvocation(PriceChanged.class, "sku")).accepts(hints);
     assertThat(reflection.onMethodInvocation(Amount.class, "value")).accepts(hints);
     assertThat(reflection.onType(Colour.class)).accepts(hints);
-  }
-
-  @Test
-  void aBeanOfTheApplicationStaysAsItIs(@TempDir Path folder) throws Exception {
-    var own = AotBuild.of(folder, List.of(PACKAGES), OwnTypes.class, Application.class);
-
-    assertThat(own.<List<String>>run(Start.class, "types")).containsExactly(Chosen.class.getName());
   }
 }

@@ -26,8 +26,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -356,45 +354,24 @@ class BeansTest {
         .run(context -> assertThat(context.getBeanDefinitionNames()).allSatisfy(context::getBean));
   }
 
-  static class OwnPublisher extends MemberlistEventPublisher {
-    OwnPublisher(
-        ObjectProvider<Memberlist> memberlist,
-        ApplicationEventPublisher publisher,
-        EventQueue queue) {
-      super(memberlist, publisher, queue);
-    }
-  }
-
-  @Configuration(proxyBeanMethods = false)
-  static class Replacements {
-    @Bean
-    OwnPublisher ownPublisher(
-        ObjectProvider<Memberlist> memberlist,
-        ApplicationEventPublisher publisher,
-        EventQueue queue) {
-      return new OwnPublisher(memberlist, publisher, queue);
-    }
-
-    @Bean
-    MemberlistShutdownLifecycle ownShutdown(Memberlist memberlist, EventQueue queue) {
-      return new MemberlistShutdownLifecycle(memberlist, queue) {};
-    }
-  }
-
   @Test
-  void publisherAndShutdownCanBeReplaced() {
-    var published = new CopyOnWriteArrayList<String>();
+  void aChildContextSharesTheParentsNodeWithItsEventsAndAnnouncement() {
     runner()
-        .withPropertyValues("memberlist.name=a")
-        .withUserConfiguration(Replacements.class)
-        .withBean(ApplicationListener.class, () -> joins(published))
         .run(
-            context -> {
-              assertThat(context)
-                  .hasSingleBean(MemberlistEventPublisher.class)
-                  .hasSingleBean(MemberlistShutdownLifecycle.class);
-              await().until(() -> published.contains("a"));
-            });
+            parent ->
+                runner()
+                    .withParent(parent)
+                    .run(
+                        child -> {
+                          for (var type :
+                              List.of(
+                                  Memberlist.class,
+                                  MemberlistEventPublisher.class,
+                                  EventQueue.class,
+                                  ServiceAnnouncement.class)) {
+                            assertThat(child.getBean(type)).isSameAs(parent.getBean(type));
+                          }
+                        }));
   }
 
   @Configuration(proxyBeanMethods = false)
