@@ -110,6 +110,7 @@ class ArchitectureTest {
           "SchedulerDecorator",
           "Tripwire",
           "UiHub",
+          "WarmUp",
           "WorkerThreads");
 
   @Test
