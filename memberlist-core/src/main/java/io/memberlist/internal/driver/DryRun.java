@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * time loading their classes. It opens no socket, starts no thread and logs nothing.
  *
  * <p>It runs beside the application's own start, so it must fix nothing that the application can
- * still configure. It therefore draws no nonce, which would choose the security provider, and
+ * still configure. It therefore encrypts nothing, which would fix the JVM's crypto policy, and
  * decodes nothing, which would choose the buffers of msgpack.
  */
 public final class DryRun {
@@ -32,7 +32,7 @@ public final class DryRun {
 
   /** Does the work on the calling thread, and returns a node that was never started. */
   public static Memberlist run() {
-    var config = Config.lan().name("dry-run").bindAddr("127.0.0.1").secretKey(new byte[32]).build();
+    var config = Config.lan().name("dry-run").bindAddr("127.0.0.1").build();
     var node = MemberlistFactory.of(config);
     var unusedMembers = node.members();
     var unusedChannel = node.channel("dry-run", ChannelHandler.NONE);
