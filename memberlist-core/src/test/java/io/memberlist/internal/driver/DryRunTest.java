@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.memberlist.Memberlist;
-import io.memberlist.internal.codec.CryptoLayer;
+import io.memberlist.internal.codec.PacketEncoder;
 import io.memberlist.internal.core.Protocol;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -27,20 +27,22 @@ class DryRunTest {
     }
 
     @Override
-    protected Class<?> findClass(String name) throws ClassNotFoundException {
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
       requested.add(name);
-      return name.startsWith("io.memberlist.") ? super.findClass(name) : Class.forName(name);
+      return name.startsWith("io.memberlist.")
+          ? super.loadClass(name, resolve)
+          : Class.forName(name);
     }
   }
 
   @Test
-  void loadsTheProtocolAndTheCipherButChoosesNoProviderOfNoncesAndNoBuffers() throws Exception {
+  void loadsTheProtocolButNoCipherAndNoBuffersOfMsgpack() throws Exception {
     try (var library = new FreshLibrary()) {
       library.loadClass(DryRun.class.getName()).getMethod("run").invoke(null);
 
       assertThat(library.requested)
-          .contains(Protocol.class.getName(), CryptoLayer.class.getName() + "$KeyCiphers")
-          .doesNotContain(ThreadedRuntime.class.getName() + "$Nonces")
+          .contains(Protocol.class.getName(), PacketEncoder.class.getName())
+          .doesNotContain("javax.crypto.Cipher")
           .noneMatch(name -> name.startsWith("org.msgpack."));
     }
   }

@@ -6,7 +6,7 @@ import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import io.memberlist.spring.internal.boot3.Jackson2Mapping;
 import io.memberlist.spring.internal.codec.JsonClusterEventCodec;
 import io.memberlist.spring.internal.json.Jackson3Mapping;
-import io.memberlist.spring.internal.node.FeatureNode;
+import io.memberlist.spring.internal.node.ConditionalOnFeatureNode;
 import io.memberlist.spring.internal.relay.LossMeters;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringBootVersion;
@@ -50,7 +50,7 @@ public final class MemberlistBusAutoConfiguration {
 
   @Bean
   @Lazy(false)
-  @ConditionalOnBean(name = FeatureNode.BEAN_NAME)
+  @ConditionalOnFeatureNode
   MemberlistBusBridge memberlistBusBridge(
       Memberlist node,
       BusConsumer consumer,
@@ -84,7 +84,7 @@ public final class MemberlistBusAutoConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "io.micrometer.core.instrument.binder.MeterBinder")
-  @ConditionalOnBean(name = FeatureNode.BEAN_NAME)
+  @ConditionalOnFeatureNode
   static class Meters {
 
     @Bean

@@ -10,6 +10,7 @@ import io.memberlist.spring.internal.boot3.Jackson2Mapping;
 import io.memberlist.spring.internal.codec.JsonClusterEventCodec;
 import io.memberlist.spring.internal.codec.RecordClusterEventCodec;
 import io.memberlist.spring.internal.json.Jackson3Mapping;
+import io.memberlist.spring.internal.node.ConditionalOnFeatureNode;
 import io.memberlist.spring.internal.node.FeatureNode;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +18,6 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
@@ -33,7 +33,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Auto-configuration for cluster-wide application events. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
-@ConditionalOnBean(name = FeatureNode.BEAN_NAME)
+@ConditionalOnFeatureNode
 @ConditionalOnSwitch(value = "memberlist.cluster-events.enabled", byDefault = true)
 @EnableConfigurationProperties(MemberlistClusterEventsProperties.class)
 public final class MemberlistClusterEventsAutoConfiguration {

@@ -8,7 +8,7 @@ import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.ConditionalOnNotInherited;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.node.AnnouncedTags;
-import io.memberlist.spring.internal.node.FeatureNode;
+import io.memberlist.spring.internal.node.ConditionalOnFeatureNode;
 import io.memberlist.spring.internal.node.InstanceState;
 import io.memberlist.spring.internal.node.ServiceAnnouncement;
 import io.memberlist.spring.internal.ownership.MemberlistOwnershipAutoConfiguration;
@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -28,7 +27,7 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 /** Auto-configuration for choosing a coordinator among the instances of the application. */
 @AutoConfiguration(
     after = {MemberlistAutoConfiguration.class, MemberlistOwnershipAutoConfiguration.class})
-@ConditionalOnBean(name = FeatureNode.BEAN_NAME)
+@ConditionalOnFeatureNode
 @EnableConfigurationProperties(MemberlistCoordinatorProperties.class)
 public final class MemberlistCoordinatorAutoConfiguration {
 

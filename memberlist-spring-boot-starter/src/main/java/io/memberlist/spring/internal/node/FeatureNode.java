@@ -10,11 +10,7 @@ import io.memberlist.spring.internal.config.MockedNodes;
  */
 public final class FeatureNode {
 
-  /**
-   * A feature is conditional on this bean. Spring finds a name at once, whereas it searches all
-   * definitions for a type.
-   */
-  public static final String BEAN_NAME = "memberlistFeatureNode";
+  static final String BEAN_NAME = "memberlistFeatureNode";
 
   // Transient, so that a JSON mapper that reads fields does not reach the encryption keys.
   private final transient Memberlist node;

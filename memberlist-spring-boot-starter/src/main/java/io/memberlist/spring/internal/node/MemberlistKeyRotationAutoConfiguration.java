@@ -6,7 +6,6 @@ import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.config.KeyringFile;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
@@ -14,7 +13,7 @@ import org.springframework.context.annotation.Lazy;
 /** Auto-configuration that lets the node take part in changing the key of the whole cluster. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnSwitch("memberlist.encryption.rotation.enabled")
-@ConditionalOnBean(name = FeatureNode.BEAN_NAME)
+@ConditionalOnFeatureNode
 public final class MemberlistKeyRotationAutoConfiguration {
 
   MemberlistKeyRotationAutoConfiguration() {}

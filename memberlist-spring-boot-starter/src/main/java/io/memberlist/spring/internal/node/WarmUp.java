@@ -51,7 +51,9 @@ final class WarmUp implements BeanFactoryPostProcessor {
     try {
       var node = DryRun.run();
       for (var type : types) {
-        var unused = type.getDeclaredMethods(); // Verifies the class, and loads the types it names.
+        // Reflection verifies a class and loads the types that it names, but runs none of its code.
+        var unusedMethods = type.getDeclaredMethods();
+        var unusedFields = type.getDeclaredFields();
       }
       if (ClassUtils.isPresent(METER_REGISTRY, WarmUp.class.getClassLoader())) {
         Meters.bind(node);

@@ -2,12 +2,12 @@ package io.memberlist.spring.internal.request;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.NodeUser;
+import io.memberlist.spring.internal.node.ConditionalOnFeatureNode;
 import io.memberlist.spring.internal.node.FeatureNode;
 import io.memberlist.spring.request.ClusterRequestHandler;
 import io.memberlist.spring.request.ClusterRequests;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.DependsOn;
@@ -18,7 +18,7 @@ import org.springframework.context.annotation.Lazy;
  * something asks for {@link ClusterRequests} or has a {@link ClusterRequestHandler}.
  */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
-@ConditionalOnBean(name = FeatureNode.BEAN_NAME)
+@ConditionalOnFeatureNode
 public final class MemberlistRequestsAutoConfiguration implements SmartInitializingSingleton {
 
   // Transient, so that a JSON mapper that reads fields does not reach the encryption keys.

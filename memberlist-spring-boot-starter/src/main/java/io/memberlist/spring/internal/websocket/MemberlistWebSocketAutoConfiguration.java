@@ -5,13 +5,12 @@ import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.aot.FrozenSettings;
-import io.memberlist.spring.internal.node.FeatureNode;
+import io.memberlist.spring.internal.node.ConditionalOnFeatureNode;
 import io.memberlist.spring.internal.node.MemberlistDiscoveryProperties;
 import io.memberlist.spring.internal.relay.LossMeters;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -22,7 +21,7 @@ import org.springframework.context.annotation.Lazy;
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnClass(name = "org.springframework.messaging.simp.SimpMessagingTemplate")
 @ConditionalOnSwitch("memberlist.websocket.enabled")
-@ConditionalOnBean(name = FeatureNode.BEAN_NAME)
+@ConditionalOnFeatureNode
 public final class MemberlistWebSocketAutoConfiguration {
 
   MemberlistWebSocketAutoConfiguration() {}

@@ -16,6 +16,8 @@ import io.memberlist.spring.autoconfigure.MemberlistLifecycle;
 import io.memberlist.spring.autoconfigure.SeedProvider;
 import io.memberlist.spring.event.NodeJoinedEvent;
 import io.memberlist.spring.internal.InvalidMemberlistKeyException;
+import io.memberlist.spring.internal.request.MemberlistRequestsAutoConfiguration;
+import io.memberlist.spring.request.ClusterRequests;
 import io.memberlist.spring.test.TestApplication;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -352,6 +355,22 @@ class BeansTest {
     runner()
         .withUserConfiguration(TwoMemberlists.class)
         .run(context -> assertThat(context.getBeanDefinitionNames()).allSatisfy(context::getBean));
+  }
+
+  @Test
+  void aChildContextWithASecondNodeSendsRequestsThroughTheParent() {
+    var requests =
+        runner()
+            .withConfiguration(AutoConfigurations.of(MemberlistRequestsAutoConfiguration.class));
+    requests.run(
+        parent ->
+            requests
+                .withParent(parent)
+                .withBean("own", Memberlist.class, () -> Memberlist.of(Nodes.config("own").build()))
+                .run(
+                    child ->
+                        assertThat(child.getBean(ClusterRequests.class))
+                            .isSameAs(parent.getBean(ClusterRequests.class))));
   }
 
   @Test
