@@ -93,6 +93,7 @@ public final class MemberlistCoordinatorAutoConfiguration {
    * application has set.
    */
   @Bean
+  @Lazy
   static SchedulingConfigurer memberlistJobScheduler(
       ObjectProvider<RunOnCoordinatorPostProcessor> processors) {
     return tasks -> processors.forEach(processor -> processor.configureTasks(tasks));

@@ -100,6 +100,7 @@ class BeansTest {
           .doesNotContain(
               "memberlistClusterEventTypes",
               "memberlistJacksonClusterEventCodec",
+              "memberlistJobScheduler",
               "memberlistSanitizerOfStarter")
           .hasSizeLessThanOrEqualTo(32);
     }
