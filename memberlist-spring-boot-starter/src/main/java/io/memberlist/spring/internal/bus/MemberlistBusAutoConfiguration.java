@@ -6,7 +6,6 @@ import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import io.memberlist.spring.internal.boot3.Jackson2Mapping;
 import io.memberlist.spring.internal.codec.JsonClusterEventCodec;
 import io.memberlist.spring.internal.json.Jackson3Mapping;
-import io.memberlist.spring.internal.node.ConditionalOnFeatureNode;
 import io.memberlist.spring.internal.relay.LossMeters;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringBootVersion;
@@ -15,6 +14,7 @@ import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.BusConsumer;
 import org.springframework.cloud.bus.BusProperties;
@@ -50,7 +50,8 @@ public final class MemberlistBusAutoConfiguration {
 
   @Bean
   @Lazy(false)
-  @ConditionalOnFeatureNode
+  @ConditionalOnBean(MemberlistAutoConfiguration.class)
+  @ConditionalOnSingleCandidate(Memberlist.class)
   MemberlistBusBridge memberlistBusBridge(
       Memberlist node,
       BusConsumer consumer,
@@ -84,7 +85,8 @@ public final class MemberlistBusAutoConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "io.micrometer.core.instrument.binder.MeterBinder")
-  @ConditionalOnFeatureNode
+  @ConditionalOnBean(MemberlistAutoConfiguration.class)
+  @ConditionalOnSingleCandidate(Memberlist.class)
   static class Meters {
 
     @Bean
