@@ -148,6 +148,7 @@ public final class NetTransport implements Transport {
 
   private Thread newThread(
       String role, PacketListener listener, String description, ReceiveLoop.Step step) {
+    // Linked here, once, because the threads would race to link them as they start.
     BooleanSupplier isStopped = this::isStopped;
     Consumer<Throwable> onFailure = listener::onFailure;
     var loop = new ReceiveLoop(description, step, isStopped, untilStopped(stopped));

@@ -125,6 +125,7 @@ final class ThreadedSession implements Session {
   }
 
   private Thread essentialThread(String role, Runnable body) {
+    // Linked here, once, because the threads would race to link them as they start.
     BooleanSupplier isClosing = this::isClosing;
     Consumer<Throwable> fail = this::fail;
     return Guard.newDaemonThread(
