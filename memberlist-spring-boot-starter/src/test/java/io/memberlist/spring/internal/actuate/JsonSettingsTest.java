@@ -252,12 +252,16 @@ class JsonSettingsTest {
     };
   }
 
-  /** Hides times, ports, lives, the words of a failed join and all events but the oldest. */
+  /**
+   * Hides times, ports, lives, the words of a failed join and all events but the oldest. It also
+   * hides a job's instance, which gives up its jobs for a moment whenever the JVM has stalled.
+   */
   private static String withoutWhatVaries(String json) {
     return json.replaceAll(
             "(\"base64\":|\"boot.life\":|\"failures\":\\{\"[^\"]*\":)\"(\\\\.|[^\"\\\\])*\"",
             "$1\"\"")
         .replaceAll("\\{\"sequence\".*(?=\\{\"sequence\")", "")
+        .replaceAll("(\"schedule\":\"[^\"]*\"),\"instance\":\"a\"", "$1")
         .replaceAll("\\d[\\d.]*", "0");
   }
 }
