@@ -83,19 +83,15 @@ final class ThreadedSession implements Session {
                     measurements.statistics()));
     try {
       var config = configured.toBuilder().bindPort(transport.boundPort()).build();
-      var session =
-          new ThreadedSession(
-              config, configured.bindPort(), meta, transport, measurements, onFailure);
-      session.runtime.deadlines.start(); // before the open channels let other threads reach it
-      return session;
+      return new ThreadedSession(
+          config, configured.bindPort(), meta, transport, measurements, onFailure);
     } catch (RuntimeException | Error e) {
       transport.shutdown();
       throw e;
     }
   }
 
-  /** Creates the session's parts without starting anything. */
-  ThreadedSession(
+  private ThreadedSession(
       Config config,
       int configuredPort,
       byte @Nullable [] meta,
@@ -122,6 +118,7 @@ final class ThreadedSession implements Session {
             transport::droppedPackets,
             runtime);
     messageThread = messages == null ? null : essentialThread("messages", messages);
+    runtime.deadlines.start(); // before the open channels let other threads reach this session
   }
 
   private Thread essentialThread(String role, Runnable body) {

@@ -1,29 +1,28 @@
 package io.memberlist.spring.internal.node;
 
-import io.memberlist.Memberlist;
-import io.memberlist.internal.driver.DryRun;
+import io.memberlist.internal.driver.MemberlistFactory;
 import io.memberlist.internal.guard.CleanThreads;
-import io.memberlist.metrics.micrometer.MemberlistMetrics;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.NativeDetector;
-import org.springframework.util.ClassUtils;
 
 /**
  * Loads the classes of the node and of the starter's beans in the background, while Spring creates
  * the web server and the application's beans. Nothing waits for it or uses its result.
+ *
+ * <p>It initializes none of them and runs none of their code. Much of the JDK reads its settings at
+ * first use, and a bean of the application may be about to set them.
  */
 final class WarmUp implements BeanFactoryPostProcessor {
 
   private static final Logger log = LoggerFactory.getLogger(WarmUp.class);
-
-  private static final String METER_REGISTRY = "io.micrometer.core.instrument.MeterRegistry";
 
   @Override
   public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
@@ -33,13 +32,12 @@ final class WarmUp implements BeanFactoryPostProcessor {
     }
   }
 
-  /** Leaves out the application's classes, which it may still want to weave as they are loaded. */
   private static List<Class<?>> startersTypes(ConfigurableListableBeanFactory beans) {
     var types = new ArrayList<Class<?>>();
     for (var name : beans.getBeanDefinitionNames()) {
       if (name.startsWith("memberlist")) {
         var type = beans.getMergedBeanDefinition(name).getResolvableType().toClass();
-        if (type.getName().startsWith("io.memberlist.")) {
+        if (isOurs(type)) {
           types.add(type);
         }
       }
@@ -47,29 +45,38 @@ final class WarmUp implements BeanFactoryPostProcessor {
     return types;
   }
 
-  private static void load(List<Class<?>> types) {
+  /** Leaves out the application's classes, which it may still want to weave as they are loaded. */
+  private static boolean isOurs(Class<?> type) {
+    return type.getName().startsWith("io.memberlist.");
+  }
+
+  private static void load(List<Class<?>> beans) {
     try {
-      var node = DryRun.run();
-      for (var type : types) {
-        // Reflection verifies a class and loads the types that it names, but runs none of its code.
-        var unusedMethods = type.getDeclaredMethods();
-        var unusedFields = type.getDeclaredFields();
+      var loaded = new LinkedHashSet<Class<?>>();
+      for (var type : beans) {
+        var unusedMethods = type.getDeclaredMethods(); // Spring searches them for annotations
+        loadWithParts(type, loaded);
       }
-      if (ClassUtils.isPresent(METER_REGISTRY, WarmUp.class.getClassLoader())) {
-        Meters.bind(node);
+      for (var type : MemberlistFactory.roots()) {
+        loadWithParts(type, loaded);
       }
-      log.trace("Warmed up the node and {}", types);
+      log.trace("Loaded {}", loaded);
     } catch (RuntimeException | LinkageError e) {
       log.debug("The warm-up ended early. If the cause matters, the start reports it", e);
     }
   }
 
-  /** Is a class of its own, because Micrometer is optional. */
-  private static final class Meters {
-
-    static void bind(Memberlist node) {
-      new MemberlistMetrics(node::statistics, "", Map.of(), false)
-          .bindTo(new SimpleMeterRegistry());
+  /**
+   * Has reflection verify a class and load the types of its fields. It follows only final fields,
+   * because the others often hold what is created at first use.
+   */
+  private static void loadWithParts(Class<?> type, Set<Class<?>> loaded) {
+    if (isOurs(type) && loaded.add(type)) {
+      for (var field : type.getDeclaredFields()) {
+        if (Modifier.isFinal(field.getModifiers())) {
+          loadWithParts(field.getType(), loaded);
+        }
+      }
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.node;
 
 import static io.memberlist.spring.internal.node.Nodes.runner;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -8,22 +9,58 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.memberlist.Memberlist;
+import io.memberlist.internal.table.MemberTable;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ForkJoinPool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 class WarmUpTest {
 
+  /** Sizes the JVM's common pool in a bean that is created after the warm-up has ended. */
+  static final class Program {
+
+    public static void main(String[] arguments) {
+      runner()
+          .withPropertyValues("memberlist.auto-startup=false")
+          .withUserConfiguration(Tuning.class)
+          .run(context -> System.out.println("pool of " + ForkJoinPool.getCommonPoolParallelism()));
+    }
+  }
+
+  static final class Tuning {
+
+    Tuning() throws InterruptedException {
+      awaitWarmUps();
+      System.setProperty("java.util.concurrent.ForkJoinPool.common.parallelism", "123");
+    }
+  }
+
   @Test
-  void loadsTheStartersBeansButNoneOfTheApplications() throws Exception {
+  @Tag("long")
+  void aBeanCanStillSetWhatTheJdkReadsAtFirstUse() throws Exception {
+    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    var program = new ProcessBuilder(java, Program.class.getName()).redirectErrorStream(true);
+    program.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+
+    try (var output = program.start().getInputStream()) {
+      assertThat(output).asString(ISO_8859_1).contains("pool of 123");
+    }
+  }
+
+  @Test
+  void loadsTheNodesPartsAndTheStartersBeansButNoneOfTheApplications() throws Exception {
     var application =
         runner()
             .withPropertyValues("memberlist.auto-startup=false")
             .withBean("memberlistText", String.class, () -> "");
 
     assertThat(typesLoadedBy(application))
-        .contains(Memberlist.class, JoiningLifecycle.class)
+        .contains(Memberlist.class, JoiningLifecycle.class, MemberTable.class)
         .doesNotContain(String.class);
   }
 
@@ -43,7 +80,7 @@ class WarmUpTest {
       logger.detachAppender(lines);
     }
     assertThat(lines.list).singleElement().returns(null, ILoggingEvent::getThrowableProxy);
-    return List.copyOf((List<?>) lines.list.get(0).getArgumentArray()[0]);
+    return List.copyOf((Set<?>) lines.list.get(0).getArgumentArray()[0]);
   }
 
   private static void awaitWarmUps() throws InterruptedException {
