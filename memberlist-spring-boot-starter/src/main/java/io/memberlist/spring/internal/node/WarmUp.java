@@ -4,7 +4,7 @@ import io.memberlist.internal.driver.MemberlistFactory;
 import io.memberlist.internal.guard.CleanThreads;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -52,24 +52,23 @@ final class WarmUp implements BeanFactoryPostProcessor {
 
   private static void load(List<Class<?>> beans) {
     try {
-      var loaded = new LinkedHashSet<Class<?>>();
+      // Reflection verifies a class and loads the types that it names. Spring does the same to each
+      // bean. Going further would reach the machinery of features that the application never uses.
       for (var type : beans) {
-        var unusedMethods = type.getDeclaredMethods(); // Spring searches them for annotations
-        loadWithParts(type, loaded);
+        var unusedMethods = type.getDeclaredMethods();
+        var unusedFields = type.getDeclaredFields();
       }
+      var parts = new HashSet<Class<?>>();
       for (var type : MemberlistFactory.roots()) {
-        loadWithParts(type, loaded);
+        loadWithParts(type, parts);
       }
-      log.trace("Loaded {}", loaded);
+      log.trace("Loaded the beans {} and the node's parts {}", beans, parts);
     } catch (RuntimeException | LinkageError e) {
       log.debug("The warm-up ended early. If the cause matters, the start reports it", e);
     }
   }
 
-  /**
-   * Has reflection verify a class and load the types of its fields. It follows only final fields,
-   * because the others often hold what is created at first use.
-   */
+  /** Follows only final fields, because the others often hold what is created at first use. */
   private static void loadWithParts(Class<?> type, Set<Class<?>> loaded) {
     if (isOurs(type) && loaded.add(type)) {
       for (var field : type.getDeclaredFields()) {

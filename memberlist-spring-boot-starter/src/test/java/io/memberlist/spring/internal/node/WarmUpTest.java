@@ -11,8 +11,9 @@ import ch.qos.logback.core.read.ListAppender;
 import io.memberlist.Memberlist;
 import io.memberlist.internal.table.MemberTable;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,7 +81,11 @@ class WarmUpTest {
       logger.detachAppender(lines);
     }
     assertThat(lines.list).singleElement().returns(null, ILoggingEvent::getThrowableProxy);
-    return List.copyOf((Set<?>) lines.list.get(0).getArgumentArray()[0]);
+    var types = new ArrayList<Object>();
+    for (var argument : lines.list.get(0).getArgumentArray()) {
+      types.addAll((Collection<?>) argument);
+    }
+    return types;
   }
 
   private static void awaitWarmUps() throws InterruptedException {
