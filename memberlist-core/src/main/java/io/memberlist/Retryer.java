@@ -153,11 +153,10 @@ public final class Retryer {
   public void run(Runnable operation) {
     Objects.requireNonNull(operation, "operation");
     var ignored =
-        call(
-            () -> {
-              operation.run();
-              return Boolean.TRUE;
-            });
+        call(() -> {
+          operation.run();
+          return Boolean.TRUE;
+        });
   }
 
   /**

@@ -220,11 +220,10 @@ final class Architecture {
         if (isPublic(type)) {
           shown(type).stream()
               .filter(name -> name.startsWith(prefix))
-              .forEach(
-                  name ->
-                      events.add(
-                          SimpleConditionEvent.violated(
-                              type, type.getName() + " shows applications " + name)));
+              .forEach(name ->
+                  events.add(
+                      SimpleConditionEvent.violated(
+                          type, type.getName() + " shows applications " + name)));
         }
       }
     };

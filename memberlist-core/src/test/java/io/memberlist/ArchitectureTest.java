@@ -70,10 +70,8 @@ class ArchitectureTest {
     var creators =
         LIBRARY.stream()
             .flatMap(type -> type.getAccessesFromSelf().stream())
-            .filter(
-                to ->
-                    to.getTargetOwner().isEquivalentTo(Thread.class)
-                        && to.getName().equals("<init>"))
+            .filter(to ->
+                to.getTargetOwner().isEquivalentTo(Thread.class) && to.getName().equals("<init>"))
             .map(access -> access.getOriginOwner().getSimpleName());
 
     assertThat(creators).containsOnly("CleanThreads");

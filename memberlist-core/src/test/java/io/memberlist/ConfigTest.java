@@ -361,11 +361,10 @@ class ConfigTest {
   @Test
   void timeoutNotBelowIntervalIsWarnedAboutOnce() {
     var lines =
-        capture(
-            () -> {
-              var config = Config.lan().probeTimeout(ofSeconds(1)).build();
-              config.toBuilder().bindPort(0).build();
-            });
+        capture(() -> {
+          var config = Config.lan().probeTimeout(ofSeconds(1)).build();
+          config.toBuilder().bindPort(0).build();
+        });
 
     assertThat(lines).hasSize(1);
     assertThat(lines.get(0).getLevel()).isEqualTo(Level.WARN);

@@ -162,12 +162,11 @@ class KeyringTest {
         for (int i = 0; i < 4; i++) {
           byte[] key = key(16, (char) ('p' + i));
           adds.add(
-              pool.submit(
-                  () -> {
-                    start.await();
-                    ring.add(key);
-                    return null;
-                  }));
+              pool.submit(() -> {
+                start.await();
+                ring.add(key);
+                return null;
+              }));
         }
 
         start.countDown();

@@ -40,13 +40,12 @@ class RetryerTest {
   void retryingStopsAtTheFirstSuccess() {
     var result =
         virtual(Retryer.forever(ofMillis(10)))
-            .call(
-                () -> {
-                  if (iterations < 4) {
-                    fail();
-                  }
-                  return "done";
-                });
+            .call(() -> {
+              if (iterations < 4) {
+                fail();
+              }
+              return "done";
+            });
 
     assertThat(result).isEqualTo("done");
     assertThat(pauses).hasSize(4).containsOnly(ofMillis(10));
@@ -56,13 +55,11 @@ class RetryerTest {
   void timeOfTheOperationCounts() {
     var retryer = virtual(Retryer.timer(ofMillis(100), ofMillis(30)));
 
-    assertThatThrownBy(
-            () ->
-                retryer.run(
-                    () -> {
-                      now += ofMillis(50).toNanos();
-                      fail();
-                    }))
+    assertThatThrownBy(() ->
+            retryer.run(() -> {
+              now += ofMillis(50).toNanos();
+              fail();
+            }))
         .hasMessage("failure 2");
   }
 
@@ -114,14 +111,12 @@ class RetryerTest {
 
   @Test
   void interruptedOperationIsNotRepeated() {
-    assertThatThrownBy(
-            () ->
-                virtual(Retryer.counter(3, ofMillis(1)))
-                    .run(
-                        () -> {
-                          iterations++;
-                          throw new OperationInterruptedException("on purpose");
-                        }))
+    assertThatThrownBy(() ->
+            virtual(Retryer.counter(3, ofMillis(1)))
+                .run(() -> {
+                  iterations++;
+                  throw new OperationInterruptedException("on purpose");
+                }))
         .hasMessage("on purpose");
 
     assertThat(iterations).isEqualTo(1);

@@ -137,14 +137,13 @@ class DifferingInstances implements Scenario {
   private void tick(long second) {
     cluster.clock().at((second + 1) * SECOND, () -> tick(second + 1));
     for (var app : staying()) {
-      app.jobs.forEach(
-          (job, seconds) -> {
-            var due = new Due(job, second + app.aheadSeconds);
-            if (app.scheduling && !app.instance.stalled() && due.second % seconds == 0) {
-              seen.computeIfAbsent(due, key -> new ArrayList<>()).add(app);
-              app.after(Duration.ZERO, () -> app.report(due));
-            }
-          });
+      app.jobs.forEach((job, seconds) -> {
+        var due = new Due(job, second + app.aheadSeconds);
+        if (app.scheduling && !app.instance.stalled() && due.second % seconds == 0) {
+          seen.computeIfAbsent(due, key -> new ArrayList<>()).add(app);
+          app.after(Duration.ZERO, () -> app.report(due));
+        }
+      });
     }
   }
 

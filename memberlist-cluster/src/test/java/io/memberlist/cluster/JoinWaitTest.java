@@ -119,19 +119,18 @@ class JoinWaitTest {
   void aRunOnDemandWaitsForTheJoin(long seed) {
     var stage = apart(seed, 2, Duration.ofMinutes(1));
     var requests = new ArrayList<RunRequests>();
-    stage.jobs.coordinators.forEach(
-        (instance, coordinator) -> {
-          coordinator.addJob("reindex", "never");
-          requests.add(
-              RunRequests.open(
-                  instance.memberlist(),
-                  coordinator.election(),
-                  (job, turn) -> {
-                    turn.close();
-                    return CompletableFuture.completedFuture(
-                        coordinator.election().ran(job, Duration.ZERO, null));
-                  }));
-        });
+    stage.jobs.coordinators.forEach((instance, coordinator) -> {
+      coordinator.addJob("reindex", "never");
+      requests.add(
+          RunRequests.open(
+              instance.memberlist(),
+              coordinator.election(),
+              (job, turn) -> {
+                turn.close();
+                return CompletableFuture.completedFuture(
+                    coordinator.election().ran(job, Duration.ZERO, null));
+              }));
+    });
 
     var run = requests.get(1).runNow("reindex");
     stage.run(20_000);

@@ -101,10 +101,9 @@ final class Stage {
 
   /** Waits until any running instance has declared the given one dead. */
   void untilVerdictOn(Instance failed) {
-    until(
-        () ->
-            deployment.running().stream()
-                .flatMap(each -> each.memberlist().node(failed.name()).stream())
-                .anyMatch(node -> node.state() == NodeState.DEAD));
+    until(() ->
+        deployment.running().stream()
+            .flatMap(each -> each.memberlist().node(failed.name()).stream())
+            .anyMatch(node -> node.state() == NodeState.DEAD));
   }
 }

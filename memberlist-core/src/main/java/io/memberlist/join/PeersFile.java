@@ -208,11 +208,10 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
   /** A name with a line break is left out, because its first part would be read as a seed. */
   private void put(Node node) {
     var line = node.name() + "/" + node.addressText();
-    change(
-        () ->
-            !node.name().equals(localName)
-                && line.lines().count() == 1
-                && !line.equals(lines.put(node.name(), line)));
+    change(() ->
+        !node.name().equals(localName)
+            && line.lines().count() == 1
+            && !line.equals(lines.put(node.name(), line)));
   }
 
   private boolean moveToLeavers(String name) {

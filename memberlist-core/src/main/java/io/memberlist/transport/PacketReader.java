@@ -85,14 +85,11 @@ final class PacketReader {
       return;
     }
     long suppressedBefore = suppressed;
-    AsyncLog.write(
-        () ->
-            log.info(
-                "Ignored an empty packet from {} (a health check?){}",
-                IpAddress.text(from.getAddress(), from.getPort()),
-                suppressedBefore == 0
-                    ? ""
-                    : "; " + suppressedBefore + " before it were not logged"));
+    AsyncLog.write(() ->
+        log.info(
+            "Ignored an empty packet from {} (a health check?){}",
+            IpAddress.text(from.getAddress(), from.getPort()),
+            suppressedBefore == 0 ? "" : "; " + suppressedBefore + " before it were not logged"));
     suppressed = 0;
     lastLoggedNanos = now;
   }

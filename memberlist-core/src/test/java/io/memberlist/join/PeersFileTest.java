@@ -236,11 +236,10 @@ class PeersFileTest {
     try (var peers = PeersFile.open(file)) {
       for (int i = 0; i < workers; i++) {
         ForkJoinPool.commonPool()
-            .execute(
-                () -> {
-                  busy.countDown();
-                  end.acquireUninterruptibly();
-                });
+            .execute(() -> {
+              busy.countDown();
+              end.acquireUninterruptibly();
+            });
       }
       await().atMost(Duration.ofMinutes(1)).until(() -> busy.getCount() == 0);
 

@@ -35,11 +35,10 @@ class PacketReaderTest {
     assertThat(statistics.get(Metric.UDP_RECEIVED)).isEqualTo(3);
     assertThat(lines)
         .singleElement()
-        .satisfies(
-            line -> {
-              assertThat(line.getLevel()).isEqualTo(Level.INFO);
-              assertThat(line.getFormattedMessage()).startsWith("Ignored an empty packet from ");
-            });
+        .satisfies(line -> {
+          assertThat(line.getLevel()).isEqualTo(Level.INFO);
+          assertThat(line.getFormattedMessage()).startsWith("Ignored an empty packet from ");
+        });
   }
 
   /** Packets of these lengths arrive, then the transport stops. */

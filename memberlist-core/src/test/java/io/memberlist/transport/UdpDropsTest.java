@@ -72,14 +72,13 @@ class UdpDropsTest {
           (buffer, offset, length, from, nanos) -> lastLength.set(length), stream -> {});
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(
-              () -> {
-                boolean caughtUp = lastLength.get() == 1;
-                if (!caughtUp) {
-                  transport.writeTo(new byte[1], 0, 1, to);
-                }
-                return caughtUp;
-              });
+          .until(() -> {
+            boolean caughtUp = lastLength.get() == 1;
+            if (!caughtUp) {
+              transport.writeTo(new byte[1], 0, 1, to);
+            }
+            return caughtUp;
+          });
 
       assertThat(transport.droppedPackets()).isPositive().isEqualTo(transport.droppedPackets());
     } finally {

@@ -215,11 +215,10 @@ class InheritedValuesTest {
     CALLS.forEach(each -> each.action.accept(other, own));
     await()
         .pollInterval(Duration.ofMillis(10))
-        .untilAsserted(
-            () ->
-                assertThat(CALLBACKS)
-                    .extracting(Callback::kind)
-                    .contains("listener", "cache", "request handler", "channel handler", "job"));
+        .untilAsserted(() ->
+            assertThat(CALLBACKS)
+                .extracting(Callback::kind)
+                .contains("listener", "cache", "request handler", "channel handler", "job"));
     occupyIdleWorkers(own); // also reaches the workers that those calls have missed
     return List.copyOf(CALLBACKS);
   }
@@ -235,12 +234,11 @@ class InheritedValuesTest {
           .application
           .memberlist()
           .channel(UUID.randomUUID().toString(), ChannelHandler.NONE)
-          .execute(
-              () -> {
-                note("channel task");
-                worker.complete(Thread.currentThread().getId());
-                released.join();
-              });
+          .execute(() -> {
+            note("channel task");
+            worker.complete(Thread.currentThread().getId());
+            released.join();
+          });
       assertThat(worker).succeedsWithin(PATIENCE);
       occupied = worker.join();
     } while (occupied <= newest);

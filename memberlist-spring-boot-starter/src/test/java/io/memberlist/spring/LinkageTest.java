@@ -65,10 +65,8 @@ class LinkageTest {
     assertThat(parameters)
         .anyMatch(each -> each.isAnnotationPresent(org.springframework.lang.Nullable.class))
         .as("Spring Boot 3.5 ignores JSpecify's annotation; use org.springframework.lang.Nullable")
-        .noneMatch(
-            each ->
-                each.getAnnotatedType()
-                    .isAnnotationPresent(org.jspecify.annotations.Nullable.class));
+        .noneMatch(each ->
+            each.getAnnotatedType().isAnnotationPresent(org.jspecify.annotations.Nullable.class));
   }
 
   private static Stream<Method> methods(String type) {

@@ -178,166 +178,146 @@ class RenamedApplicationTest {
 
   @Test
   void evictions() {
-    inBothDirections(
-        (from, to) -> {
-          prices(to).put("tea", 10);
-          prices(from).evict("tea");
-          await().until(() -> prices(to).get("tea") == null);
-        });
+    inBothDirections((from, to) -> {
+      prices(to).put("tea", 10);
+      prices(from).evict("tea");
+      await().until(() -> prices(to).get("tea") == null);
+    });
   }
 
   @Test
   void events() {
-    inBothDirections(
-        (from, to) -> {
-          var note = new Note(from.port());
-          bean(from, ClusterEventPublisher.class).publish(note);
-          await().until(() -> bean(to, Shop.class).notes.contains(note));
-          assertThat(bean(from, Shop.class).notes).containsOnlyOnce(note);
-        });
+    inBothDirections((from, to) -> {
+      var note = new Note(from.port());
+      bean(from, ClusterEventPublisher.class).publish(note);
+      await().until(() -> bean(to, Shop.class).notes.contains(note));
+      assertThat(bean(from, Shop.class).notes).containsOnlyOnce(note);
+    });
   }
 
   @Test
   void requests() {
-    inBothDirections(
-        (from, to) ->
-            assertThat(bean(from, ClusterRequests.class).askAll(new Port()).join().values())
-                .hasSize(2)
-                .containsEntry(name(from), from.port())
-                .containsEntry(name(to), to.port()));
+    inBothDirections((from, to) ->
+        assertThat(bean(from, ClusterRequests.class).askAll(new Port()).join().values())
+            .hasSize(2)
+            .containsEntry(name(from), from.port())
+            .containsEntry(name(to), to.port()));
   }
 
   @Test
   void ownership() {
     var keys = IntStream.range(0, 64).mapToObj(number -> "tenant-" + number).toList();
-    inBothDirections(
-        (from, to) ->
-            await()
-                .untilAsserted(
-                    () -> {
-                      var here = bean(from, Shop.class).ownership;
-                      var there = bean(to, Shop.class).ownership;
-                      assertThat(keys)
-                          .allMatch(key -> here.isMine(key) != there.isMine(key))
-                          .filteredOn(here::isMine)
-                          .isNotEmpty()
-                          .allMatch(
-                              key ->
-                                  there.ownerOf(key).map(Node::name).orElse("").equals(name(from)));
-                    }));
+    inBothDirections((from, to) ->
+        await()
+            .untilAsserted(() -> {
+              var here = bean(from, Shop.class).ownership;
+              var there = bean(to, Shop.class).ownership;
+              assertThat(keys)
+                  .allMatch(key -> here.isMine(key) != there.isMine(key))
+                  .filteredOn(here::isMine)
+                  .isNotEmpty()
+                  .allMatch(
+                      key -> there.ownerOf(key).map(Node::name).orElse("").equals(name(from)));
+            }));
   }
 
   @Test
   void webSocketMessages() {
-    inBothDirections(
-        (from, to) -> {
-          var heard = new AtomicBoolean();
-          var handler =
-              new StompSessionHandlerAdapter() {
-                @Override
-                public Type getPayloadType(StompHeaders headers) {
-                  return byte[].class;
-                }
+    inBothDirections((from, to) -> {
+      var heard = new AtomicBoolean();
+      var handler =
+          new StompSessionHandlerAdapter() {
+            @Override
+            public Type getPayloadType(StompHeaders headers) {
+              return byte[].class;
+            }
 
-                @Override
-                public void handleFrame(StompHeaders headers, @Nullable Object payload) {
-                  heard.set(true);
-                }
-              };
-          var topic = "/topic/" + from.port();
-          var session =
-              new WebSocketStompClient(new StandardWebSocketClient())
-                  .connectAsync("ws://127.0.0.1:" + to.port() + "/stomp", handler)
-                  .join();
-          session.subscribe(topic, handler);
-          var template = bean(from, SimpMessagingTemplate.class);
-          await() // The simple broker does not confirm a subscription.
-              .until(
-                  () -> {
-                    template.convertAndSend(topic, "news".getBytes(UTF_8));
-                    return heard.get();
-                  });
-          session.disconnect();
-        });
+            @Override
+            public void handleFrame(StompHeaders headers, @Nullable Object payload) {
+              heard.set(true);
+            }
+          };
+      var topic = "/topic/" + from.port();
+      var session =
+          new WebSocketStompClient(new StandardWebSocketClient())
+              .connectAsync("ws://127.0.0.1:" + to.port() + "/stomp", handler)
+              .join();
+      session.subscribe(topic, handler);
+      var template = bean(from, SimpMessagingTemplate.class);
+      await() // The simple broker does not confirm a subscription.
+          .until(() -> {
+            template.convertAndSend(topic, "news".getBytes(UTF_8));
+            return heard.get();
+          });
+      session.disconnect();
+    });
   }
 
   @Test
   void theBus() {
-    inBothDirections(
-        (from, to) -> {
-          var sender = name(from);
-          from.post("/actuator/busenv", "{\"name\":\"sender\",\"value\":\"" + sender + "\"}");
-          await().until(() -> sender.equals(to.context().getEnvironment().getProperty("sender")));
-        });
+    inBothDirections((from, to) -> {
+      var sender = name(from);
+      from.post("/actuator/busenv", "{\"name\":\"sender\",\"value\":\"" + sender + "\"}");
+      await().until(() -> sender.equals(to.context().getEnvironment().getProperty("sender")));
+    });
   }
 
   @Test
   void callsByName() {
-    inBothDirections(
-        (from, to) -> {
-          await()
-              .untilAsserted(
-                  () ->
-                      assertThat(bean(from, DiscoveryClient.class).getInstances("shop"))
-                          .map(ServiceInstance::getInstanceId)
-                          .containsExactlyInAnyOrder(name(from), name(to)));
-          await()
-              .until(
-                  () -> bean(from, LoadBalancerClient.class).choose("shop").getPort() == to.port());
-        });
+    inBothDirections((from, to) -> {
+      await()
+          .untilAsserted(() ->
+              assertThat(bean(from, DiscoveryClient.class).getInstances("shop"))
+                  .map(ServiceInstance::getInstanceId)
+                  .containsExactlyInAnyOrder(name(from), name(to)));
+      await()
+          .until(() -> bean(from, LoadBalancerClient.class).choose("shop").getPort() == to.port());
+    });
   }
 
   @Test
   void theViewOfAllInstances() {
-    inBothDirections(
-        (from, to) ->
-            await()
-                .untilAsserted(
-                    () -> {
-                      var view = from.get(ENDPOINT + "/instances").json();
-                      assertThat(view.get("local").asString()).isEqualTo(name(from));
-                      assertThat(view.get("problems")).isEmpty();
-                      assertThat(view.get("instances").valueStream())
-                          .map(
-                              row ->
-                                  row.get("name").asString() + " " + row.get("answer").asString())
-                          .containsExactlyInAnyOrder(
-                              name(from) + " ANSWERED", name(to) + " ANSWERED");
-                    }));
+    inBothDirections((from, to) ->
+        await()
+            .untilAsserted(() -> {
+              var view = from.get(ENDPOINT + "/instances").json();
+              assertThat(view.get("local").asString()).isEqualTo(name(from));
+              assertThat(view.get("problems")).isEmpty();
+              assertThat(view.get("instances").valueStream())
+                  .map(row -> row.get("name").asString() + " " + row.get("answer").asString())
+                  .containsExactlyInAnyOrder(name(from) + " ANSWERED", name(to) + " ANSWERED");
+            }));
   }
 
   @Test
   void theEndpointAndHealth() {
-    inBothDirections(
-        (from, to) -> {
-          assertThat(from.get(ENDPOINT).json().get("members").valueStream())
-              .filteredOn(member -> member.get("local").asBoolean())
-              .map(member -> member.get("name").asString())
-              .containsExactly(name(from));
-          assertThat(from.get("/actuator/health/memberlist").json().at("/details/name").asString())
-              .isEqualTo(name(from));
-        });
+    inBothDirections((from, to) -> {
+      assertThat(from.get(ENDPOINT).json().get("members").valueStream())
+          .filteredOn(member -> member.get("local").asBoolean())
+          .map(member -> member.get("name").asString())
+          .containsExactly(name(from));
+      assertThat(from.get("/actuator/health/memberlist").json().at("/details/name").asString())
+          .isEqualTo(name(from));
+    });
   }
 
   @Test
   void theTimelineOfTheLivePage() {
-    inBothDirections(
-        (from, to) ->
-            assertThat(from.get("/memberlist/state").json().get("log").valueStream())
-                .filteredOn(entry -> entry.get("k").asString().equals("joined"))
-                .map(entry -> entry.get("n").asString())
-                .contains(name(from), name(to)));
+    inBothDirections((from, to) ->
+        assertThat(from.get("/memberlist/state").json().get("log").valueStream())
+            .filteredOn(entry -> entry.get("k").asString().equals("joined"))
+            .map(entry -> entry.get("n").asString())
+            .contains(name(from), name(to)));
   }
 
   /** The instance leaves under its old name, which must not read as if the other had left. */
   @Test
   void membershipEvents() {
-    inBothDirections(
-        (from, to) -> {
-          var changes = bean(from, Shop.class).changes;
-          await().until(() -> changes.stream().anyMatch(event -> isAbout(event, to)));
-          assertThat(changes).allMatch(event -> event.isLocal() == isAbout(event, from));
-        });
+    inBothDirections((from, to) -> {
+      var changes = bean(from, Shop.class).changes;
+      await().until(() -> changes.stream().anyMatch(event -> isAbout(event, to)));
+      assertThat(changes).allMatch(event -> event.isLocal() == isAbout(event, from));
+    });
   }
 
   private static boolean isAbout(NodeEvent event, TestApplication instance) {
@@ -348,13 +328,12 @@ class RenamedApplicationTest {
   void thePeersFile() {
     await()
         .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              assertThat(Files.readAllLines(folder.resolve("first")))
-                  .containsExactly(name(renamed) + "/" + renamed.seed());
-              assertThat(Files.readAllLines(folder.resolve("renamed")))
-                  .containsExactly(NAME + "/" + first.seed());
-            });
+        .untilAsserted(() -> {
+          assertThat(Files.readAllLines(folder.resolve("first")))
+              .containsExactly(name(renamed) + "/" + renamed.seed());
+          assertThat(Files.readAllLines(folder.resolve("renamed")))
+              .containsExactly(NAME + "/" + first.seed());
+        });
   }
 
   /** This comes last, because it stops the first instance. */
@@ -362,14 +341,11 @@ class RenamedApplicationTest {
   @Order(Integer.MAX_VALUE)
   void jobs() {
     var ran = new ConcurrentLinkedQueue<String>();
-    inBothDirections(
-        (from, to) ->
-            await()
-                .until(() -> bean(from, Shop.class).coordinator.current().orElse("").equals(NAME)));
+    inBothDirections((from, to) ->
+        await().until(() -> bean(from, Shop.class).coordinator.current().orElse("").equals(NAME)));
     var due = Instant.now();
-    inBothDirections(
-        (from, to) ->
-            bean(from, Shop.class).coordinator.runOnce("report", due, () -> ran.add(name(from))));
+    inBothDirections((from, to) ->
+        bean(from, Shop.class).coordinator.runOnce("report", due, () -> ran.add(name(from))));
     await().until(() -> !ran.isEmpty());
 
     first.close();

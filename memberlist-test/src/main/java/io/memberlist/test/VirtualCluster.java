@@ -155,11 +155,10 @@ public final class VirtualCluster implements Cluster {
    * @param longest the maximum one-way delay
    */
   public void latency(Duration shortest, Duration longest) {
-    time.run(
-        () -> {
-          var network = simulation.network();
-          network.conditions(network.conditions().withDelay(shortest, longest));
-        });
+    time.run(() -> {
+      var network = simulation.network();
+      network.conditions(network.conditions().withDelay(shortest, longest));
+    });
   }
 
   /**
@@ -169,11 +168,10 @@ public final class VirtualCluster implements Cluster {
    * @param share 0 to 1
    */
   public void loss(double share) {
-    time.run(
-        () -> {
-          var network = simulation.network();
-          network.conditions(network.conditions().withLoss(share));
-        });
+    time.run(() -> {
+      var network = simulation.network();
+      network.conditions(network.conditions().withLoss(share));
+    });
   }
 
   @Override

@@ -47,11 +47,10 @@ final class VirtualTime {
   }
 
   void run(Runnable action) {
-    call(
-        () -> {
-          action.run();
-          return true;
-        });
+    call(() -> {
+      action.run();
+      return true;
+    });
   }
 
   private void requireOutsideProtocol(String operation) {
@@ -126,12 +125,11 @@ final class VirtualTime {
 
   /** Runs one event. If none is due by {@code end}, moves the clock there and returns false. */
   private boolean step(long end) {
-    return call(
-        () -> {
-          var once = new TrueAfterFirstCall();
-          var left = Duration.ofNanos(Math.max(0, end - simulation.clock().now()));
-          return simulation.clock().runUntil(once, left);
-        });
+    return call(() -> {
+      var once = new TrueAfterFirstCall();
+      var left = Duration.ofNanos(Math.max(0, end - simulation.clock().now()));
+      return simulation.clock().runUntil(once, left);
+    });
   }
 
   /** A stop condition that lets the clock run exactly one event. */

@@ -29,10 +29,9 @@ class SameAnswersTest {
   private static void configure(String node, Config.Builder config) {
     config.tcpTimeout(PATIENCE);
     if (node.equals("node-3")) {
-      config.merge(
-          peers -> {
-            throw new VetoException("not with us", "Teams");
-          });
+      config.merge(peers -> {
+        throw new VetoException("not with us", "Teams");
+      });
     }
     config.requireNodeNames(node.equals("node-4"));
   }

@@ -97,11 +97,10 @@ class VirtualMeasurementsTest {
   void theSizeOfEncryptedStatesIsSampled() {
     var key = new byte[16];
     var cluster =
-        cluster(
-            (node, config) -> {
-              listenToTheFirst(node, config);
-              config.keyring(Keyring.of(List.of(key), key));
-            });
+        cluster((node, config) -> {
+          listenToTheFirst(node, config);
+          config.keyring(Keyring.of(List.of(key), key));
+        });
 
     assertThat(valuesOf(Metric.SIZE_REMOTE, samples)).hasSize(1);
     assertThat(samples.get(0).value + FRAME_HEADER)
@@ -133,15 +132,14 @@ class VirtualMeasurementsTest {
   @Test
   void aListenerThatThrowsHarmsNobody() {
     var cluster =
-        cluster(
-            (node, config) ->
-                config.metricsListener(
-                    new MetricsListener() {
-                      @Override
-                      public void timer(Metric metric, long nanos) {
-                        throw new IllegalStateException("on purpose");
-                      }
-                    }));
+        cluster((node, config) ->
+            config.metricsListener(
+                new MetricsListener() {
+                  @Override
+                  public void timer(Metric metric, long nanos) {
+                    throw new IllegalStateException("on purpose");
+                  }
+                }));
 
     cluster.advance(ofSeconds(60));
 

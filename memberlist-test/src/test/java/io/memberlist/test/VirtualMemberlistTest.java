@@ -239,11 +239,10 @@ class VirtualMemberlistTest {
     holder[0] =
         VirtualCluster.of(3)
             .nodes(3)
-            .configure(
-                (node, config) -> {
-                  handlers.put(node, new Answering(() -> holder[0].node(node).memberlist()));
-                  config.delegate(handlers.get(node));
-                })
+            .configure((node, config) -> {
+              handlers.put(node, new Answering(() -> holder[0].node(node).memberlist()));
+              config.delegate(handlers.get(node));
+            })
             .joined();
     var asking = holder[0].node(1).memberlist();
     var asked = asking.node("node-2").orElseThrow();
@@ -267,18 +266,17 @@ class VirtualMemberlistTest {
     holder[0] =
         VirtualCluster.of(4)
             .nodes(3)
-            .configure(
-                (node, config) -> {
-                  if (node.equals("node-3")) {
-                    config.events(
-                        new EventDelegate() {
-                          @Override
-                          public void notifyJoin(Node joined) {
-                            counts.add(holder[0].node(node).memberlist().numMembers());
-                          }
-                        });
-                  }
-                })
+            .configure((node, config) -> {
+              if (node.equals("node-3")) {
+                config.events(
+                    new EventDelegate() {
+                      @Override
+                      public void notifyJoin(Node joined) {
+                        counts.add(holder[0].node(node).memberlist().numMembers());
+                      }
+                    });
+              }
+            })
             .off();
 
     holder[0].nodes().forEach(node -> node.memberlist().start());
@@ -320,12 +318,10 @@ class VirtualMemberlistTest {
     var cluster =
         VirtualCluster.of(6)
             .nodes(1)
-            .configure(
-                (node, config) ->
-                    config.alive(
-                        peer -> {
-                          throw new VetoException("no");
-                        }))
+            .configure((node, config) ->
+                config.alive(peer -> {
+                  throw new VetoException("no");
+                }))
             .off();
 
     assertThatThrownBy(() -> cluster.node(1).memberlist().start())

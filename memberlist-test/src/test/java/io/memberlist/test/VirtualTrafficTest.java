@@ -58,23 +58,21 @@ class VirtualTrafficTest {
     cluster.advance(ofSeconds(3));
 
     assertThat(List.of(ofOne.first("sent PING"), ofOne.first("sent ACK")))
-        .allSatisfy(
-            seen -> {
-              assertThat(seen.peer).isEqualTo("node-2");
-              assertThat(seen.address).isEqualTo(two.localNode().address());
-              assertThat(seen.bytes).isPositive();
-            });
+        .allSatisfy(seen -> {
+          assertThat(seen.peer).isEqualTo("node-2");
+          assertThat(seen.address).isEqualTo(two.localNode().address());
+          assertThat(seen.bytes).isPositive();
+        });
     assertThat(ofTwo.first("received PING").peer).isEqualTo("node-1");
     assertThat(ofTwo.first("received PING").bytes).isEqualTo(ofOne.first("sent PING").bytes);
     assertThat(ofTwo.first("received PING").address).isEqualTo(one.localNode().address());
     assertThat(ofOne.first("received ACK").peer).isNull();
     assertThat(ofOne.traces)
         .isNotEmpty()
-        .allSatisfy(
-            trace -> {
-              assertThat(trace.target()).isEqualTo("node-2");
-              assertThat(trace.outcome()).isEqualTo(Outcome.ANSWERED);
-            });
+        .allSatisfy(trace -> {
+          assertThat(trace.target()).isEqualTo("node-2");
+          assertThat(trace.outcome()).isEqualTo(Outcome.ANSWERED);
+        });
   }
 
   @Test

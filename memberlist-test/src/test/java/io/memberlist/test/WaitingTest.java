@@ -36,14 +36,13 @@ class WaitingTest {
     var cluster = VirtualCluster.of(1).nodes(1).joined();
     var unused =
         after(cluster, Duration.ofMillis(1))
-            .thenRun(
-                () -> {
-                  try {
-                    new CountDownLatch(1).await();
-                  } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                  }
-                });
+            .thenRun(() -> {
+              try {
+                new CountDownLatch(1).await();
+              } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+              }
+            });
 
     assertThatThrownBy(
             () -> {

@@ -73,11 +73,10 @@ class RestExamplesTest {
 
     await()
         .atMost(LONG)
-        .untilAsserted(
-            () -> {
-              called.add(second.get("/call/sample").body());
-              assertThat(called).isEqualTo(Set.of("first", "second"));
-            });
+        .untilAsserted(() -> {
+          called.add(second.get("/call/sample").body());
+          assertThat(called).isEqualTo(Set.of("first", "second"));
+        });
   }
 
   @Test
@@ -95,12 +94,11 @@ class RestExamplesTest {
   void theCoordinatorIsTheSameForAll() {
     await()
         .atMost(LONG)
-        .untilAsserted(
-            () -> {
-              assertThat(first.get("/coordinator").body())
-                  .isEqualTo("{\"coordinator\":\"first\",\"local\":true}");
-              assertThat(second.get("/coordinator").body())
-                  .isEqualTo("{\"coordinator\":\"first\",\"local\":false}");
-            });
+        .untilAsserted(() -> {
+          assertThat(first.get("/coordinator").body())
+              .isEqualTo("{\"coordinator\":\"first\",\"local\":true}");
+          assertThat(second.get("/coordinator").body())
+              .isEqualTo("{\"coordinator\":\"first\",\"local\":false}");
+        });
   }
 }

@@ -181,10 +181,9 @@ final class AgentCommands {
         memberlist
             .keyring()
             .filter(keyring -> keyring.size() > 0)
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "the agent was started without a key: give it one with --key"));
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    "the agent was started without a key: give it one with --key"));
     var op = arguments.text("op");
     switch (op) {
       case "", "list" -> {}

@@ -60,9 +60,8 @@ final class FrameParser {
   /** Returns messages for the user about skipped frames. */
   List<String> omissions() {
     var sentences = new ArrayList<String>();
-    unknownLinks.forEach(
-        (type, count) ->
-            sentences.add(count + " frames were skipped: link type " + type + " is not supported"));
+    unknownLinks.forEach((type, count) ->
+        sentences.add(count + " frames were skipped: link type " + type + " is not supported"));
     if (fragments > 0) {
       sentences.add(fragments + " frames were skipped: fragments of IP packets");
     }

@@ -56,12 +56,11 @@ final class InspectionText {
   }
 
   private static void fields(StringBuilder text, String indent, Map<?, ?> content) {
-    content.forEach(
-        (key, value) -> {
-          if (!key.equals("layer") && !key.equals("type")) {
-            field(text, indent, AgentText.plain(String.valueOf(key)), value);
-          }
-        });
+    content.forEach((key, value) -> {
+      if (!key.equals("layer") && !key.equals("type")) {
+        field(text, indent, AgentText.plain(String.valueOf(key)), value);
+      }
+    });
   }
 
   private static void field(

@@ -86,15 +86,14 @@ final class ExchangeSource implements Source {
     var attempts = new ArrayList<Callable<List<Node>>>();
     for (int i = 0; i < failures.length; i++) {
       int at = i;
-      attempts.add(
-          () -> {
-            try {
-              return read(seeds.get(at));
-            } catch (IOException | MalformedMessageException e) {
-              failures[at] = name(seeds.get(at)) + ": " + reason(e);
-              throw e;
-            }
-          });
+      attempts.add(() -> {
+        try {
+          return read(seeds.get(at));
+        } catch (IOException | MalformedMessageException e) {
+          failures[at] = name(seeds.get(at)) + ": " + reason(e);
+          throw e;
+        }
+      });
     }
     try {
       return first(attempts);

@@ -32,9 +32,8 @@ final class InstancesText {
     text.table(
         List.of("FAILED EARLIER", "AT", "REPLACED BY"),
         list(view, "replaced")
-            .map(
-                each ->
-                    List.of(text(each, "name"), text(each, "failed"), text(each, "replacedBy"))));
+            .map(each ->
+                List.of(text(each, "name"), text(each, "failed"), text(each, "replacedBy"))));
     text.table(
         List.of(
             "JOB",
@@ -75,10 +74,8 @@ final class InstancesText {
     var key = text(answer, "key");
     rows.add(List.of(key, ABSENT, ABSENT, text(answer, "owner")));
     list(answer, "shards")
-        .forEach(
-            each ->
-                rows.add(
-                    List.of(key, text(each, "name"), text(each, "shard"), text(each, "owner"))));
+        .forEach(each ->
+            rows.add(List.of(key, text(each, "name"), text(each, "shard"), text(each, "owner"))));
     return TableText.aligned(rows, false);
   }
 
@@ -184,21 +181,19 @@ final class InstancesText {
   private static Stream<List<String>> clears(Map<?, ?> cache) {
     var clears = list(cache, "clears").toList();
     return (clears.isEmpty() ? Stream.<Map<?, ?>>of(Map.of()) : clears.stream())
-        .map(
-            clear ->
-                List.of(
-                    text(cache, "name"),
-                    text(clear, "time"),
-                    text(clear, "instance"),
-                    text(clear, "cause"),
-                    text(clear, "reason")));
+        .map(clear ->
+            List.of(
+                text(cache, "name"),
+                text(clear, "time"),
+                text(clear, "instance"),
+                text(clear, "cause"),
+                text(clear, "reason")));
   }
 
   private static Stream<List<String>> values(Map<?, ?> setting) {
     return list(setting, "values")
-        .map(
-            value ->
-                List.of(text(setting, "name"), text(value, "value"), text(value, "instances")));
+        .map(value ->
+            List.of(text(setting, "name"), text(value, "value"), text(value, "instances")));
   }
 
   private static String seconds(Map<?, ?> fields, String name) {

@@ -143,18 +143,17 @@ public final class WatchCommand implements Callable<Integer> {
     var events = new Events(stdio.withOut(output), false);
     var table = new TableChanges(events);
     var recent = new ArrayDeque<String>();
-    repeat(
-        first -> {
-          boolean changed = read(source, table, events, first);
-          written.toString(StandardCharsets.UTF_8).lines().forEach(recent::add);
-          written.reset();
-          if (terminal) {
-            draw(table, recent);
-          } else if (changed) {
-            print(table, recent);
-            recent.clear();
-          }
-        });
+    repeat(first -> {
+      boolean changed = read(source, table, events, first);
+      written.toString(StandardCharsets.UTF_8).lines().forEach(recent::add);
+      written.reset();
+      if (terminal) {
+        draw(table, recent);
+      } else if (changed) {
+        print(table, recent);
+        recent.clear();
+      }
+    });
   }
 
   private void draw(TableChanges table, Deque<String> recent) {

@@ -87,12 +87,11 @@ class ClusterCommandTest {
     assertThat(result.exitCode()).isZero();
     assertThat(result.objects()).extracting(run -> run.get("n")).containsExactly(1L, 1L, 2L, 2L);
     assertThat(result.objects())
-        .allSatisfy(
-            run -> {
-              assertThat(run.keySet()).containsExactlyElementsOf(FIELDS);
-              assertThat(run.get("detectedBy")).isEqualTo(0L);
-              assertThat(run.get("detectAllMs")).isNull();
-            });
+        .allSatisfy(run -> {
+          assertThat(run.keySet()).containsExactlyElementsOf(FIELDS);
+          assertThat(run.get("detectedBy")).isEqualTo(0L);
+          assertThat(run.get("detectAllMs")).isNull();
+        });
   }
 
   @Test

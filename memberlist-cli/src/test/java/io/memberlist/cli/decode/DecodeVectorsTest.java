@@ -97,10 +97,9 @@ class DecodeVectorsTest {
     return Stream.of("packets-sent", "packets-secured", "streams-sent")
         .flatMap(DecodeVectorsTest::vectors)
         .filter(vector -> !config(vector).containsKey("gossipVerifyOutgoingOff"))
-        .map(
-            vector ->
-                DynamicTest.dynamicTest(
-                    name(vector), () -> assertThat(decode(vector).exitCode()).isZero()));
+        .map(vector ->
+            DynamicTest.dynamicTest(
+                name(vector), () -> assertThat(decode(vector).exitCode()).isZero()));
   }
 
   @TestFactory

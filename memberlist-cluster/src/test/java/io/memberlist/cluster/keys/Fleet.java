@@ -92,13 +92,11 @@ class Fleet implements Scenario {
     var rings = new LinkedHashMap<String, List<byte[]>>();
     processes.keySet().forEach(each -> rings.put(each.toString(), ring(each).keys()));
     files.forEach((name, keys) -> rings.put("the file of " + name, keys));
-    rings.forEach(
-        (sender, sent) ->
-            rings.forEach(
-                (receiver, held) -> {
-                  if (held.stream().noneMatch(key -> Arrays.equals(key, sent.get(0)))) {
-                    throw cluster.failure(receiver + " cannot read " + sender);
-                  }
-                }));
+    rings.forEach((sender, sent) ->
+        rings.forEach((receiver, held) -> {
+          if (held.stream().noneMatch(key -> Arrays.equals(key, sent.get(0)))) {
+            throw cluster.failure(receiver + " cannot read " + sender);
+          }
+        }));
   }
 }

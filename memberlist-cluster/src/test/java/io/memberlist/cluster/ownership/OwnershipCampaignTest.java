@@ -57,10 +57,9 @@ class OwnershipCampaignTest {
 
   @Test
   void theCheckFindsInstancesThatActOnTheirOwnViewAtOnce() {
-    assertThatThrownBy(
-            () ->
-                LongStream.rangeClosed(1, 12)
-                    .forEach(s -> ApplicationCampaign.run(s, MOST_NODES, OF_PROCESSES, Hasty::new)))
+    assertThatThrownBy(() ->
+            LongStream.rangeClosed(1, 12)
+                .forEach(s -> ApplicationCampaign.run(s, MOST_NODES, OF_PROCESSES, Hasty::new)))
         .hasStackTraceContaining("a key or a shard has two owners");
   }
 

@@ -174,11 +174,10 @@ class OwnershipTest {
     var open = new HashSet<Integer>();
     var ownership =
         Ownership.builder(interruptedBy(action), "shop")
-            .listener(
-                change -> {
-                  open.removeAll(change.lost().getOrDefault("outbox", Set.of()));
-                  open.addAll(change.gained().getOrDefault("outbox", Set.of()));
-                })
+            .listener(change -> {
+              open.removeAll(change.lost().getOrDefault("outbox", Set.of()));
+              open.addAll(change.gained().getOrDefault("outbox", Set.of()));
+            })
             .build();
     ownership.shards("outbox", 4);
     ownership.setReady(true);
@@ -205,11 +204,10 @@ class OwnershipTest {
 
     action.set(ownership::close);
     var warnings =
-        warningsDuring(
-            () -> {
-              node(3).leave(ofSeconds(5));
-              settle();
-            });
+        warningsDuring(() -> {
+          node(3).leave(ofSeconds(5));
+          settle();
+        });
 
     assertThat(action).hasNullValue();
     assertThat(warnings).isEmpty();

@@ -122,10 +122,8 @@ class Tenants implements Scenario {
           .containsExactlyElementsOf(names);
       assertThat(KEYS)
           .as("the keys of %s, seed %s", instance, cluster.seed())
-          .allMatch(
-              key ->
-                  ownership.isMine(key)
-                      == local.contains(ownership.ownerOf(key).orElseThrow().name()));
+          .allMatch(key ->
+              ownership.isMine(key) == local.contains(ownership.ownerOf(key).orElseThrow().name()));
       assertThat(IntStream.range(0, SHARDS).boxed())
           .filteredOn(shard -> local.contains(shards.ownerOf(shard).orElseThrow().name()))
           .containsExactlyElementsOf(shards.mine());

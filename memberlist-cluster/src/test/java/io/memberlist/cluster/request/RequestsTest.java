@@ -304,11 +304,10 @@ class RequestsTest {
   private CompletableFuture<Integer> nested(int depth) {
     return first
         .ask("node-2", ECHO, "")
-        .thenApply(
-            answer -> {
-              assertThat(answer).isInstanceOf(Value.class);
-              return depth == 1 ? 1 : 1 + within(ofSeconds(60), nested(depth - 1));
-            });
+        .thenApply(answer -> {
+          assertThat(answer).isInstanceOf(Value.class);
+          return depth == 1 ? 1 : 1 + within(ofSeconds(60), nested(depth - 1));
+        });
   }
 
   @Test
@@ -394,12 +393,11 @@ class RequestsTest {
     var request = first.ask("node-2", OTHER, "swordfish");
 
     assertThat(List.of(within(ofSeconds(1), answer), within(ofSeconds(1), request)))
-        .allSatisfy(
-            each ->
-                assertThat(each)
-                    .asString()
-                    .contains("NumberFormatException")
-                    .doesNotContain("swordfish"));
+        .allSatisfy(each ->
+            assertThat(each)
+                .asString()
+                .contains("NumberFormatException")
+                .doesNotContain("swordfish"));
   }
 
   @Test

@@ -157,13 +157,12 @@ final class HandlerQueue {
    * member does not send on this channel.
    */
   void addDeparture(Node member, String reason) {
-    addGap(
-        () -> {
-          if (handler.maySend(member)) {
-            var gap = new Gap(member.name(), Gap.Cause.SENDER_FAILED);
-            tell(gap, Level.INFO, reason);
-          }
-        });
+    addGap(() -> {
+      if (handler.maySend(member)) {
+        var gap = new Gap(member.name(), Gap.Cause.SENDER_FAILED);
+        tell(gap, Level.INFO, reason);
+      }
+    });
   }
 
   /**
@@ -185,13 +184,12 @@ final class HandlerQueue {
   private synchronized void addGap(Runnable tell) {
     if (gaps < MAX_GAPS) {
       gaps++;
-      addTask(
-          () -> {
-            synchronized (this) {
-              gaps--;
-            }
-            tell.run();
-          });
+      addTask(() -> {
+        synchronized (this) {
+          gaps--;
+        }
+        tell.run();
+      });
     } else if (calls.isEmpty() || !calls.getLast().action.equals(gapForAll)) {
       addTask(gapForAll);
     }

@@ -125,12 +125,11 @@ final class LossReporter {
     var returned = new ArrayList<String>();
     synchronized (this) {
       remember(links, link.key(), link, LinkReport::lastMessageAt);
-      absences.forEach(
-          (name, absence) -> {
-            if (absence.until != STILL_AWAY && absence.mayHaveMissed(link)) {
-              returned.add(name);
-            }
-          });
+      absences.forEach((name, absence) -> {
+        if (absence.until != STILL_AWAY && absence.mayHaveMissed(link)) {
+          returned.add(name);
+        }
+      });
     }
     logIfForgot();
     if (!returned.isEmpty()) {

@@ -276,11 +276,10 @@ final class Receiver {
   synchronized boolean hasLinkFrom(String sender, String channel, long successor) {
     long since = host.uptime() - VERDICT_NANOS;
     return bySender.getOrDefault(sender, Set.of()).stream()
-        .anyMatch(
-            link ->
-                link.senderSession == successor
-                    ? link.endedChannels.contains(channel)
-                    : link.channel.equals(channel) && (link.isOpenEnded() || link.endedAt > since));
+        .anyMatch(link ->
+            link.senderSession == successor
+                ? link.endedChannels.contains(channel)
+                : link.channel.equals(channel) && (link.isOpenEnded() || link.endedAt > since));
   }
 
   /**

@@ -86,22 +86,21 @@ final class Sender {
 
   /** Begins a link on each channel to each of the nodes that is another member. */
   void greet(List<String> channels, List<Node> nodes) {
-    sendLoop.submit(
-        () -> {
-          long now = host.uptime();
-          destinations.copyAll(now);
-          updatePeers(now);
-          for (var node : nodes) {
-            var peer = destinations.find(node.name());
-            if (peer != null && peer.listed && !closing) {
-              for (var channel : channels) {
-                var link = bufferOf(channel).linkTo(peer);
-                link.greets = true;
-                dispatcher.changed(link);
-              }
-            }
+    sendLoop.submit(() -> {
+      long now = host.uptime();
+      destinations.copyAll(now);
+      updatePeers(now);
+      for (var node : nodes) {
+        var peer = destinations.find(node.name());
+        if (peer != null && peer.listed && !closing) {
+          for (var channel : channels) {
+            var link = bufferOf(channel).linkTo(peer);
+            link.greets = true;
+            dispatcher.changed(link);
           }
-        });
+        }
+      }
+    });
   }
 
   /**
@@ -131,14 +130,13 @@ final class Sender {
    * Pings a member to learn its session id, which changes at every start and so reveals a restart.
    */
   void askForSession(String name) {
-    sendLoop.submit(
-        () -> {
-          var peer = destinations.findOrCopy(name, host.uptime());
-          if (peer != null) {
-            peer.doubtedAt = host.uptime();
-            dispatcher.ask(peer, peer.doubtedAt);
-          }
-        });
+    sendLoop.submit(() -> {
+      var peer = destinations.findOrCopy(name, host.uptime());
+      if (peer != null) {
+        peer.doubtedAt = host.uptime();
+        dispatcher.ask(peer, peer.doubtedAt);
+      }
+    });
   }
 
   @Nullable Peer peer(String name) {
@@ -171,16 +169,15 @@ final class Sender {
    * that replies addressed to its name can reach it.
    */
   void askedByStranger(Node asker) {
-    sendLoop.submit(
-        () -> {
-          long now = host.uptime();
-          var peer = destinations.named(asker.name(), now);
-          if (peer.node == null) {
-            peer.stranger = asker;
-            peer.heardAt = now;
-            dispatcher.changed(peer);
-          }
-        });
+    sendLoop.submit(() -> {
+      long now = host.uptime();
+      var peer = destinations.named(asker.name(), now);
+      if (peer.node == null) {
+        peer.stranger = asker;
+        peer.heardAt = now;
+        dispatcher.changed(peer);
+      }
+    });
   }
 
   private void heardFrom(Peer peer, long at) {
@@ -246,12 +243,11 @@ final class Sender {
    */
   CompletableFuture<@Nullable Void> whenConfirmed(@Nullable String channel) {
     var done = new CompletableFuture<@Nullable Void>();
-    sendLoop.submit(
-        () -> {
-          long now = host.uptime();
-          channelBuffers.values().forEach(channelBuffer -> seal(channelBuffer, now));
-          waiters.forChunks(channel, backlog.lastNumber(), done);
-        });
+    sendLoop.submit(() -> {
+      long now = host.uptime();
+      channelBuffers.values().forEach(channelBuffer -> seal(channelBuffer, now));
+      waiters.forChunks(channel, backlog.lastNumber(), done);
+    });
     return done;
   }
 
@@ -271,11 +267,10 @@ final class Sender {
   CompletableFuture<@Nullable Void> closeLinks() {
     closing = true;
     var done = new CompletableFuture<@Nullable Void>();
-    sendLoop.submit(
-        () -> {
-          dispatcher.closeLinks();
-          waiters.forAllLinks(done);
-        });
+    sendLoop.submit(() -> {
+      dispatcher.closeLinks();
+      waiters.forAllLinks(done);
+    });
     return done;
   }
 

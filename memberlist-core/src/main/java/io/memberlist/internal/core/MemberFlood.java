@@ -105,12 +105,11 @@ final class MemberFlood {
 
   private void pingByStream(NodeInfo member, long deadline) {
     long id =
-        context.acks.registerStream(
-            (result, at) -> {
-              if (result == StreamResult.SUCCESS) {
-                endBurst();
-              }
-            });
+        context.acks.registerStream((result, at) -> {
+          if (result == StreamResult.SUCCESS) {
+            endBurst();
+          }
+        });
     var ping = context.ping(context.acks.nextSeqNo(), member.name());
     context.output.startStreamPing(id, member.address(), member.name(), ping, deadline);
   }

@@ -102,10 +102,8 @@ final class NameConflictCheck {
    */
   private static boolean isPeer(PushNodeState holder, RemoteState remote) {
     return remote.nodes().stream()
-        .noneMatch(
-            node ->
-                PushPullChecks.state(node) == NodeState.ALIVE
-                    && !node.name().equals(holder.name()));
+        .noneMatch(node ->
+            PushPullChecks.state(node) == NodeState.ALIVE && !node.name().equals(holder.name()));
   }
 
   /** Ends a check whose ping has come back to this node: the other address is its own. */

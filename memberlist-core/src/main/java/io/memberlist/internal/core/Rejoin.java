@@ -222,9 +222,8 @@ final class Rejoin {
       context.table.markChanged();
     }
     streamId =
-        context.acks.registerStream(
-            (result, end) ->
-                timer = context.timers.schedule(next - end > 0 ? next : end, this::round));
+        context.acks.registerStream((result, end) ->
+            timer = context.timers.schedule(next - end > 0 ? next : end, this::round));
     var candidates = candidates();
     if (candidates.isEmpty()
         || context.random.nextDouble() * context.table.numMembers() >= candidates.size()) {

@@ -158,20 +158,18 @@ final class Suspicions {
 
   /** Changes every suspicion, and sets its timer again. */
   void changeAll(Consumer<Suspicion> change, long now) {
-    suspicions.forEach(
-        (name, suspicion) -> {
-          change.accept(suspicion);
-          arm(name, suspicion, now);
-        });
+    suspicions.forEach((name, suspicion) -> {
+      change.accept(suspicion);
+      arm(name, suspicion, now);
+    });
   }
 
   /** Returns the current accusers and deadlines. */
   Map<String, SuspicionView> snapshot() {
     var snapshot = new HashMap<String, SuspicionView>();
-    suspicions.forEach(
-        (name, suspicion) ->
-            snapshot.put(
-                name, new SuspicionView(List.copyOf(suspicion.accusers), suspicion.deadline())));
+    suspicions.forEach((name, suspicion) ->
+        snapshot.put(
+            name, new SuspicionView(List.copyOf(suspicion.accusers), suspicion.deadline())));
     return snapshot;
   }
 

@@ -44,11 +44,10 @@ final class InitialAddress {
     var candidates = MachineAddress.all();
     var choice =
         AddressMonitor.choose(config, candidates)
-            .orElseThrow(
-                () ->
-                    new NoAdvertiseAddressException(
-                        config.advertiseNetwork(),
-                        candidates.stream().map(MachineAddress::toString).toList()));
+            .orElseThrow(() ->
+                new NoAdvertiseAddressException(
+                    config.advertiseNetwork(),
+                    candidates.stream().map(MachineAddress::toString).toList()));
     var address =
         transport.finalAdvertiseAddress(
             IpAddress.text(choice.address().ip()), config.advertisePort());

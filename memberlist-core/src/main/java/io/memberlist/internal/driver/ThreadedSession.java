@@ -265,9 +265,8 @@ final class ThreadedSession implements Session {
       var meta = Operations.nodeMeta(localNode.config());
       var runner = localNode.runner();
       CompletableFuture<Void> leftOldAddress =
-          runner.startCommand(
-              (protocol, done, now) ->
-                  protocol.moveTo(address, meta, () -> runner.completeAfterPublish(done), now));
+          runner.startCommand((protocol, done, now) ->
+              protocol.moveTo(address, meta, () -> runner.completeAfterPublish(done), now));
       try {
         Futures.await(leftOldAddress, ADDRESS_CHANGE_TIMEOUT.toNanos(), "a change of the address");
       } catch (TimeoutException e) {

@@ -167,9 +167,8 @@ public final class Logs {
     /** Logs the summaries. The node calls this every few seconds, and at shutdown. */
     public void flush() {
       drain()
-          .forEach(
-              (state, summary) ->
-                  log.logUnlimited(summary.level, summary.text(state), Map.of("state", state)));
+          .forEach((state, summary) ->
+              log.logUnlimited(summary.level, summary.text(state), Map.of("state", state)));
     }
 
     private synchronized Map<String, Summary> drain() {

@@ -93,11 +93,10 @@ public record AddressChoice(MachineAddress address, String reason, boolean fallb
             .sorted(PREFERENCE)
             .toList();
     return networks.stream()
-        .flatMap(
-            network ->
-                usable.stream()
-                    .filter(a -> isWithin(network, a))
-                    .map(a -> new AddressChoice(a, "address of " + a.interfaceName(), false)))
+        .flatMap(network ->
+            usable.stream()
+                .filter(a -> isWithin(network, a))
+                .map(a -> new AddressChoice(a, "address of " + a.interfaceName(), false)))
         .findFirst();
   }
 

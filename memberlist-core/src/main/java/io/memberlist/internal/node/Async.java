@@ -45,22 +45,20 @@ final class Async {
   static <T> CompletableFuture<T> runOnWorker(
       Executor executor, Callable<CompletableFuture<T>> operation) {
     var outcome = new CompletableFuture<T>();
-    executor.execute(
-        () -> {
-          try {
-            call(operation)
-                .whenComplete(
-                    (result, e) -> {
-                      if (e == null) {
-                        outcome.complete(result);
-                      } else {
-                        Guard.fail(outcome, unwrap(e));
-                      }
-                    });
-          } catch (Throwable e) { // out of memory
-            Guard.fail(outcome, e);
-          }
-        });
+    executor.execute(() -> {
+      try {
+        call(operation)
+            .whenComplete((result, e) -> {
+              if (e == null) {
+                outcome.complete(result);
+              } else {
+                Guard.fail(outcome, unwrap(e));
+              }
+            });
+      } catch (Throwable e) { // out of memory
+        Guard.fail(outcome, e);
+      }
+    });
     return outcome;
   }
 

@@ -153,14 +153,13 @@ final class JoinRun {
     }
     var contacted =
         Async.call(() -> contact.pushPull(address))
-            .whenComplete(
-                (other, e) -> {
-                  if (e == null) {
-                    finish(item, null, other);
-                  } else {
-                    failed(item, Async.unwrap(e));
-                  }
-                });
+            .whenComplete((other, e) -> {
+              if (e == null) {
+                finish(item, null, other);
+              } else {
+                failed(item, Async.unwrap(e));
+              }
+            });
     if (contacted.isDone()) {
       return true;
     }

@@ -120,31 +120,29 @@ public final class Joiner {
       localNode.wake();
       return contactSeeds(entries)
           .thenCompose(first -> retryIfNameTaken(entries, first))
-          .whenComplete(
-              (last, failure) -> {
-                if (failure == null) {
-                  report(last);
-                  if (last.others() == 0 && !last.failures().isEmpty()) {
-                    localNode.rejoiner.seedSearch.onSeedsMissing();
-                  }
-                }
-              });
+          .whenComplete((last, failure) -> {
+            if (failure == null) {
+              report(last);
+              if (last.others() == 0 && !last.failures().isEmpty()) {
+                localNode.rejoiner.seedSearch.onSeedsMissing();
+              }
+            }
+          });
     }
 
     /** If no seed answers, those without a port are tried again at the other likely port. */
     private CompletableFuture<JoinResult> contactSeeds(Collection<String> entries) {
       return run(entries, seeds::resolve)
-          .thenCompose(
-              first -> {
-                var ambiguous = new ArrayList<>(seeds.ambiguous(entries));
-                first.failures().stream()
-                    .filter(failure -> failure.address() == null)
-                    .forEach(unresolved -> ambiguous.remove(unresolved.seed()));
-                return first.others() > 0 || ambiguous.isEmpty() || first.nameTaken().isPresent()
-                    ? CompletableFuture.completedFuture(first)
-                    : run(ambiguous, seeds::resolveAtOtherPort)
-                        .thenApply(second -> combine(first, second, ambiguous));
-              });
+          .thenCompose(first -> {
+            var ambiguous = new ArrayList<>(seeds.ambiguous(entries));
+            first.failures().stream()
+                .filter(failure -> failure.address() == null)
+                .forEach(unresolved -> ambiguous.remove(unresolved.seed()));
+            return first.others() > 0 || ambiguous.isEmpty() || first.nameTaken().isPresent()
+                ? CompletableFuture.completedFuture(first)
+                : run(ambiguous, seeds::resolveAtOtherPort)
+                    .thenApply(second -> combine(first, second, ambiguous));
+          });
     }
 
     private JoinResult combine(JoinResult first, JoinResult second, List<String> ambiguous) {
@@ -165,15 +163,14 @@ public final class Joiner {
       JoinRun.Contact contact =
           to ->
               pushPull(to)
-                  .thenApply(
-                      outcome -> {
-                        boolean other = outcome.knowsOthers() && !localNode.isLocalAddress(to);
-                        if (other) {
-                          tellProtocol(to);
-                          waitForStragglers(answers, start, stopWaiting);
-                        }
-                        return other;
-                      });
+                  .thenApply(outcome -> {
+                    boolean other = outcome.knowsOthers() && !localNode.isLocalAddress(to);
+                    if (other) {
+                      tellProtocol(to);
+                      waitForStragglers(answers, start, stopWaiting);
+                    }
+                    return other;
+                  });
       var run = new JoinRun(entry -> resolve(entry, resolution), contact, runtime);
       entries.forEach(run::addSeed);
       current = run;
@@ -232,14 +229,13 @@ public final class Joiner {
       return localNode
           .runner
           .call((protocol, now) -> protocol.rename(taken.name(), unique, now))
-          .thenCompose(
-              renamed -> {
-                if (!renamed) {
-                  return CompletableFuture.completedFuture(first);
-                }
-                adoptNewName(taken);
-                return contactSeeds(entries);
-              });
+          .thenCompose(renamed -> {
+            if (!renamed) {
+              return CompletableFuture.completedFuture(first);
+            }
+            adoptNewName(taken);
+            return contactSeeds(entries);
+          });
     }
   }
 
@@ -309,18 +305,17 @@ public final class Joiner {
             ? null
             : runtime.scheduleAt(runtime.nanoTime() + remainingNanos, run::timeOut);
     run.start()
-        .whenComplete(
-            (done, failure) -> {
-              running.remove(run);
-              if (timer != null) {
-                timer.cancel(false);
-              }
-              if (failure == null) {
-                stopWaiting.complete(timeout);
-              } else {
-                stopWaiting.completeExceptionally(failure);
-              }
-            });
+        .whenComplete((done, failure) -> {
+          running.remove(run);
+          if (timer != null) {
+            timer.cancel(false);
+          }
+          if (failure == null) {
+            stopWaiting.complete(timeout);
+          } else {
+            stopWaiting.completeExceptionally(failure);
+          }
+        });
     return stopWaiting.thenApply(run::result);
   }
 

@@ -96,13 +96,12 @@ public final class Operations {
     var meta = nodeMeta(localNode.config());
     return runner
         .call((protocol, now) -> protocol.reannounce(meta, now))
-        .thenAccept(
-            announced -> {
-              if (!announced) {
-                throw new VetoException(
-                    "the alive delegate refused this node, so it could not be announced again");
-              }
-            });
+        .thenAccept(announced -> {
+          if (!announced) {
+            throw new VetoException(
+                "the alive delegate refused this node, so it could not be announced again");
+          }
+        });
   }
 
   /** Leaves the cluster. The future completes when the leave has been gossiped. */
@@ -114,23 +113,21 @@ public final class Operations {
   /** Announces the delegate's metadata. The future completes when it has been gossiped. */
   public CompletableFuture<Void> updateNode() {
     return hasLeft("updateNode")
-        .thenCompose(
-            left -> {
-              if (left) {
-                throw new IllegalStateException(
-                    "node \"" + localNode.config().name() + "\" has left; join announces it again");
-              }
-              long update = updates.incrementAndGet();
-              var meta = nodeMeta(localNode.config());
-              return runner.startCommand(
-                  (protocol, done, now) -> {
-                    // If a later call has overtaken this one, repeat the current metadata. That
-                    // call has read this one's change too.
-                    var newest = update > latestUpdate ? meta : protocol.localMeta();
-                    updateNode(protocol, newest, done, now);
-                    latestUpdate = Math.max(update, latestUpdate);
-                  });
-            });
+        .thenCompose(left -> {
+          if (left) {
+            throw new IllegalStateException(
+                "node \"" + localNode.config().name() + "\" has left; join announces it again");
+          }
+          long update = updates.incrementAndGet();
+          var meta = nodeMeta(localNode.config());
+          return runner.startCommand((protocol, done, now) -> {
+            // If a later call has overtaken this one, repeat the current metadata. That
+            // call has read this one's change too.
+            var newest = update > latestUpdate ? meta : protocol.localMeta();
+            updateNode(protocol, newest, done, now);
+            latestUpdate = Math.max(update, latestUpdate);
+          });
+        });
   }
 
   private void updateNode(
@@ -145,28 +142,26 @@ public final class Operations {
     var to = new Address(resolve(address), nodeName.isEmpty() ? null : nodeName);
     sender.requireName(to);
     NodeAddress target = Addresses.of(to.socketAddress());
-    return runner.startCommand(
-        (protocol, done, now) ->
-            protocol.ping(
-                nodeName,
-                target,
-                new PingCallback() {
-                  @Override
-                  public void answered(long rttNanos) {
-                    runner.completeAfterPublish(done, Duration.ofNanos(rttNanos));
-                  }
+    return runner.startCommand((protocol, done, now) ->
+        protocol.ping(
+            nodeName,
+            target,
+            new PingCallback() {
+              @Override
+              public void answered(long rttNanos) {
+                runner.completeAfterPublish(done, Duration.ofNanos(rttNanos));
+              }
 
-                  @Override
-                  public void failed(SendResult sent) {
-                    var failure =
-                        sent == SendResult.SENT
-                            ? new NoPingResponseException(
-                                nodeName, localNode.config().probeTimeout())
-                            : new TransportException("could not send a ping to " + to, to, null);
-                    runner.afterPublish((protocol, at) -> done.completeExceptionally(failure));
-                  }
-                },
-                now));
+              @Override
+              public void failed(SendResult sent) {
+                var failure =
+                    sent == SendResult.SENT
+                        ? new NoPingResponseException(nodeName, localNode.config().probeTimeout())
+                        : new TransportException("could not send a ping to " + to, to, null);
+                runner.afterPublish((protocol, at) -> done.completeExceptionally(failure));
+              }
+            },
+            now));
   }
 
   /** Performs a push/pull with a random member. */
@@ -174,13 +169,11 @@ public final class Operations {
     return runtime
         .resumeOnWorker(
             runner.call((protocol, now) -> Optional.ofNullable(protocol.randomPeer())), "sync")
-        .thenCompose(
-            peer ->
-                sync(
-                    peer.orElseThrow(
-                        () ->
-                            new IllegalStateException(
-                                "there is no other alive member to exchange state with"))));
+        .thenCompose(peer ->
+            sync(
+                peer.orElseThrow(() ->
+                    new IllegalStateException(
+                        "there is no other alive member to exchange state with"))));
   }
 
   /** Performs a push/pull with the given peer. */
@@ -195,14 +188,13 @@ public final class Operations {
   public CompletableFuture<Boolean> forget(String name) {
     return runner
         .call((protocol, now) -> protocol.forget(name, now))
-        .thenApply(
-            outcome -> {
-              if (outcome == Protocol.ForgetResult.REFUSED) {
-                throw new IllegalStateException(
-                    "node \"" + name + "\" is alive or suspect and cannot be forgotten");
-              }
-              return outcome == Protocol.ForgetResult.DONE;
-            });
+        .thenApply(outcome -> {
+          if (outcome == Protocol.ForgetResult.REFUSED) {
+            throw new IllegalStateException(
+                "node \"" + name + "\" is alive or suspect and cannot be forgotten");
+          }
+          return outcome == Protocol.ForgetResult.DONE;
+        });
   }
 
   /** Sends a message as one packet to a node whose highest protocol version is known. */

@@ -234,16 +234,14 @@ final class ProtocolOutput implements Output {
 
   @Override
   public void event(MemberEvent event) {
-    runner.afterPublish(
-        (protocol, now) -> {
-          runtime.onEvent(event);
-          if (event instanceof MemberEvent.Change change
-              && change.kind() != MemberEvent.Kind.REAP) {
-            localNode.channels.memberChanged(change.node());
-          }
-          localNode.callbacks.add(event);
-          localNode.rejoiner.onEvent(event);
-        });
+    runner.afterPublish((protocol, now) -> {
+      runtime.onEvent(event);
+      if (event instanceof MemberEvent.Change change && change.kind() != MemberEvent.Kind.REAP) {
+        localNode.channels.memberChanged(change.node());
+      }
+      localNode.callbacks.add(event);
+      localNode.rejoiner.onEvent(event);
+    });
   }
 
   @Override

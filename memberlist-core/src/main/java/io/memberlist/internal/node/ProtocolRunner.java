@@ -106,11 +106,10 @@ public final class ProtocolRunner {
 
   /** Runs a task on the protocol thread. The future completes once its effect is published. */
   CompletableFuture<Void> run(ProtocolTask task) {
-    return startCommand(
-        (protocol, done, now) -> {
-          task.run(protocol, now);
-          completeAfterPublish(done);
-        });
+    return startCommand((protocol, done, now) -> {
+      task.run(protocol, now);
+      completeAfterPublish(done);
+    });
   }
 
   /** Queues a task, blocking while the queue is full. After a shutdown the task is discarded. */

@@ -120,11 +120,10 @@ final class Rejoiner {
     return localNode
         .client
         .fetch(peer)
-        .thenCompose(
-            state ->
-                joinAll(
-                    state.nodes().stream().anyMatch(this::isThisMember) ? List.of(peer) : List.of(),
-                    localNode.client::join));
+        .thenCompose(state ->
+            joinAll(
+                state.nodes().stream().anyMatch(this::isThisMember) ? List.of(peer) : List.of(),
+                localNode.client::join));
   }
 
   private boolean isThisMember(PushNodeState record) {
@@ -148,11 +147,10 @@ final class Rejoiner {
     JoinRun.Contact contact =
         to ->
             join.apply(to)
-                .thenApply(
-                    outcome -> {
-                      membersDiffered.compareAndSet(false, outcome.membersDiffer());
-                      return outcome.knowsOthers();
-                    });
+                .thenApply(outcome -> {
+                  membersDiffered.compareAndSet(false, outcome.membersDiffer());
+                  return outcome.knowsOthers();
+                });
     var run = new JoinRun(localNode.seeds::resolve, contact, runtime);
     addresses.forEach(run::addAddress);
     return localNode

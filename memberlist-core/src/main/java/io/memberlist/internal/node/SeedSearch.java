@@ -212,19 +212,17 @@ final class SeedSearch {
     return localNode
         .nameCheck
         .pingAnyNode(seed, PING_TIMEOUT_NANOS)
-        .whenComplete(
-            (ack, failure) -> {
-              if (failure != null && isRefusal(Async.unwrap(failure))) {
-                settled.put(seed, true);
-              } else if (failure != null) {
-                settled.remove(seed);
-              }
-            })
-        .thenCompose(
-            ack ->
-                settled.containsKey(seed) && !hasDeparted(seed)
-                    ? CompletableFuture.completedFuture(UNCHANGED)
-                    : join(seed));
+        .whenComplete((ack, failure) -> {
+          if (failure != null && isRefusal(Async.unwrap(failure))) {
+            settled.put(seed, true);
+          } else if (failure != null) {
+            settled.remove(seed);
+          }
+        })
+        .thenCompose(ack ->
+            settled.containsKey(seed) && !hasDeparted(seed)
+                ? CompletableFuture.completedFuture(UNCHANGED)
+                : join(seed));
   }
 
   private CompletableFuture<StateComparison> join(Address seed) {
@@ -232,12 +230,11 @@ final class SeedSearch {
     return localNode
         .client
         .join(seed)
-        .whenComplete(
-            (outcome, failure) -> {
-              if (failure == null ? !outcome.membersDiffer() : isRefusal(Async.unwrap(failure))) {
-                settled.put(seed, !departed);
-              }
-            });
+        .whenComplete((outcome, failure) -> {
+          if (failure == null ? !outcome.membersDiffer() : isRefusal(Async.unwrap(failure))) {
+            settled.put(seed, !departed);
+          }
+        });
   }
 
   /** A stream that is just closed is no refusal: a proxy does that while its seed is down. */

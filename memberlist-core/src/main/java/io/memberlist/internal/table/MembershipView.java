@@ -183,8 +183,7 @@ public final class MembershipView {
   /** Returns whether an alive member has the address. A suspect does not count. */
   public boolean hasAliveMemberAt(NodeAddress address) {
     return records.stream()
-        .anyMatch(
-            record ->
-                record.state == NodeState.ALIVE && record.info.address().sameEndpoint(address));
+        .anyMatch(record ->
+            record.state == NodeState.ALIVE && record.info.address().sameEndpoint(address));
   }
 }

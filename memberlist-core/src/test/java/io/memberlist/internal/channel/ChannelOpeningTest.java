@@ -61,14 +61,13 @@ class ChannelOpeningTest {
   void theNameIsFreeAgainIfTheHandlerCannotBeCreated() {
     var failure = new IllegalArgumentException("no handler");
 
-    assertThatThrownBy(
-            () ->
-                Channel.open(
-                    node,
-                    "prices",
-                    channel -> {
-                      throw failure;
-                    }))
+    assertThatThrownBy(() ->
+            Channel.open(
+                node,
+                "prices",
+                channel -> {
+                  throw failure;
+                }))
         .isSameAs(failure);
     assertThat(node.channel("prices", ChannelHandler.NONE).isRunning()).isTrue();
   }

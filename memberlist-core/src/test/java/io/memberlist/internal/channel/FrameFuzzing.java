@@ -26,12 +26,11 @@ public final class FrameFuzzing {
     byte[] stream = {0, 0, 0, 1, 'x', 0, 0, 0, 4, 'l', 'o', 'n', 'g', 0, 0, 0, 0};
     var parts =
         Stream.of(11, 0, 7)
-            .map(
-                offset -> {
-                  var part = ByteBuffer.wrap(stream, offset, Math.min(7, stream.length - offset));
-                  return new Data(
-                      Activity.RESTING, 1, session, 3, 0, 0, 17, offset, "b", "c", List.of(part));
-                })
+            .map(offset -> {
+              var part = ByteBuffer.wrap(stream, offset, Math.min(7, stream.length - offset));
+              return new Data(
+                  Activity.RESTING, 1, session, 3, 0, 0, 17, offset, "b", "c", List.of(part));
+            })
             .toList();
     return Stream.of(
         report(session, LossReporter.REPORTS, LinkReport.ANYBODY),

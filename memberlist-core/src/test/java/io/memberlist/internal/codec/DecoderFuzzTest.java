@@ -126,10 +126,9 @@ class DecoderFuzzTest {
     var codec = new StreamCodec(() -> PLAIN, NonceSource.secure(), size -> {});
 
     assertThat(
-            allocatedBy(
-                () ->
-                    hostile.forEach(
-                        packet -> decoder.decode(packet, 0, packet.length, new RecordingSink()))))
+            allocatedBy(() ->
+                hostile.forEach(
+                    packet -> decoder.decode(packet, 0, packet.length, new RecordingSink()))))
         .isLessThan(MOST_ALLOCATED);
     for (String stream :
         List.of(

@@ -45,17 +45,15 @@ class RejectedVectorsTest {
   Stream<DynamicTest> packetsThatOnlyTheMembershipRefuses() {
     return Vectors.of("rejected")
         .filter(vector -> NOT_BY_THE_CODEC.contains(RefusalClass.of(vector)))
-        .map(
-            vector ->
-                DynamicTest.dynamicTest(
-                    Vectors.name(vector),
-                    () -> {
-                      var sink =
-                          RecordingSink.decode(
-                              VectorConfig.of(vector).settings(), Vectors.hex(vector));
-                      assertThat(sink.refusals).isEmpty();
-                      assertThat(sink.messages).hasSize(1);
-                    }));
+        .map(vector ->
+            DynamicTest.dynamicTest(
+                Vectors.name(vector),
+                () -> {
+                  var sink =
+                      RecordingSink.decode(VectorConfig.of(vector).settings(), Vectors.hex(vector));
+                  assertThat(sink.refusals).isEmpty();
+                  assertThat(sink.messages).hasSize(1);
+                }));
   }
 
   @TestFactory

@@ -58,10 +58,9 @@ class GossipTest {
   @CsvSource({"20,true", "100,true", "101,false", "200,false"})
   void aDeadNodeReceivesGossipOnlyForGossipToTheDeadTime(long ageMillis, boolean told) {
     var node =
-        gossiping(
-            c ->
-                c.gossipToTheDeadTime(Duration.ofMillis(100))
-                    .gossipInterval(Duration.ofMillis(ageMillis)));
+        gossiping(c ->
+            c.gossipToTheDeadTime(Duration.ofMillis(100))
+                .gossipInterval(Duration.ofMillis(ageMillis)));
     node.hears(alive("m2", 1));
     node.hears(new Dead(1, "m2", "x"));
 
@@ -252,11 +251,10 @@ class GossipTest {
 
     assertThat(node.gossip())
         .isNotEmpty()
-        .allSatisfy(
-            packet -> {
-              int bytes = packet.messages().stream().mapToInt(m -> m.length + 2).sum();
-              assertThat(bytes).isBetween(200, 600 - 2 - 100 - (packet.crc() ? 5 : 0));
-            });
+        .allSatisfy(packet -> {
+          int bytes = packet.messages().stream().mapToInt(m -> m.length + 2).sum();
+          assertThat(bytes).isBetween(200, 600 - 2 - 100 - (packet.crc() ? 5 : 0));
+        });
   }
 
   @Test

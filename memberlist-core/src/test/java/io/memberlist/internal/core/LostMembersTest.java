@@ -18,15 +18,14 @@ import org.junit.jupiter.api.Test;
 class LostMembersTest {
 
   private static ProtocolFixture rejoining(UnaryOperator<Config.Builder> settings) {
-    return ProtocolFixture.quiet(
-        c ->
-            settings.apply(
-                c.rejoin(
-                    c.build()
-                        .rejoin()
-                        .withEnabled(true)
-                        .withInterval(Duration.ofSeconds(30))
-                        .withForgetAfter(Duration.ofHours(1)))));
+    return ProtocolFixture.quiet(c ->
+        settings.apply(
+            c.rejoin(
+                c.build()
+                    .rejoin()
+                    .withEnabled(true)
+                    .withInterval(Duration.ofSeconds(30))
+                    .withForgetAfter(Duration.ofHours(1)))));
   }
 
   /** Ends the last round, so that the next one can come. */

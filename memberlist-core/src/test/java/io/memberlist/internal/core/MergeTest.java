@@ -66,12 +66,11 @@ class MergeTest {
   @Test
   void unknownDeadSuspectAndLeftNodesStayUnknown() {
     assertThat(
-            node.ignores(
-                () ->
-                    node.merges(
-                        record("a", 1, NodeState.DEAD),
-                        record("b", 1, NodeState.SUSPECT),
-                        record("c", 1, NodeState.LEFT))))
+            node.ignores(() ->
+                node.merges(
+                    record("a", 1, NodeState.DEAD),
+                    record("b", 1, NodeState.SUSPECT),
+                    record("c", 1, NodeState.LEFT))))
         .isTrue();
   }
 

@@ -24,11 +24,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class NeighbourWatchTest {
 
   private final ProtocolFixture node =
-      ProtocolFixture.started(
-          c ->
-              c.detection(set -> set.withCrashEvidence(true))
-                  .gossipInterval(Duration.ZERO)
-                  .pushPullInterval(Duration.ZERO));
+      ProtocolFixture.started(c ->
+          c.detection(set -> set.withCrashEvidence(true))
+              .gossipInterval(Duration.ZERO)
+              .pushPullInterval(Duration.ZERO));
   private int handledPackets;
 
   /** Returns the first standing connection, once the node watches these members. */
@@ -248,10 +247,8 @@ class NeighbourWatchTest {
   @Test
   void aMemberThatMustNotBePingedOverTcpIsNotWatched() {
     var choosy =
-        ProtocolFixture.probing(
-            c ->
-                c.detection(set -> set.withCrashEvidence(true))
-                    .disableTcpPingsForNode("m2"::equals));
+        ProtocolFixture.probing(c ->
+            c.detection(set -> set.withCrashEvidence(true)).disableTcpPingsForNode("m2"::equals));
 
     choosy.knowing("m2", "m3").passMillis(200);
 

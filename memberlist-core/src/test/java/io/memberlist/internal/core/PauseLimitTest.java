@@ -22,11 +22,10 @@ class PauseLimitTest {
   void aSuspectIsDeadAfterTheLimitIfTheHelpersSendNacks(
       int maxPauseSeconds, boolean nacks, int millis, NodeState expected) {
     var node =
-        ProtocolFixture.started(
-                c ->
-                    c.detectionMaxPause(Duration.ofSeconds(maxPauseSeconds))
-                        .disableTcpPings(true)
-                        .gossipInterval(Duration.ZERO))
+        ProtocolFixture.started(c ->
+                c.detectionMaxPause(Duration.ofSeconds(maxPauseSeconds))
+                    .disableTcpPings(true)
+                    .gossipInterval(Duration.ZERO))
             .knowing("b", "c", "d", "e");
     var frozen = node.nextPing().node();
 

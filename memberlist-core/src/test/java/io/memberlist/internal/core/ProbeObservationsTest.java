@@ -21,10 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProbeObservationsTest {
 
   private static ProtocolFixture node(boolean crashEvidence) {
-    return ProtocolFixture.random(
-        c ->
-            c.detection(c.build().detection().withCrashEvidence(crashEvidence))
-                .pushPullInterval(Duration.ZERO));
+    return ProtocolFixture.random(c ->
+        c.detection(c.build().detection().withCrashEvidence(crashEvidence))
+            .pushPullInterval(Duration.ZERO));
   }
 
   @Test

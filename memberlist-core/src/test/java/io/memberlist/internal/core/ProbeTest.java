@@ -41,13 +41,12 @@ class ProbeTest {
 
     assertThat(node.sent(Ping.class))
         .singleElement()
-        .satisfies(
-            ping -> {
-              assertThat(ping.seqNo()).isEqualTo(1);
-              assertThat(ping.node()).isEqualTo("m2");
-              assertThat(ping.source()).isEqualTo(MembershipFixture.OWN_ADDRESS);
-              assertThat(ping.sourceNode()).isEqualTo("me");
-            });
+        .satisfies(ping -> {
+          assertThat(ping.seqNo()).isEqualTo(1);
+          assertThat(ping.node()).isEqualTo("m2");
+          assertThat(ping.source()).isEqualTo(MembershipFixture.OWN_ADDRESS);
+          assertThat(ping.sourceNode()).isEqualTo("me");
+        });
     assertThat(node.output.packets.get(0).to()).isEqualTo(addressOf("m2"));
     assertThat(node.output.packets).hasSize(1);
     assertThat(node.output.streamPings).isEmpty();
@@ -96,15 +95,14 @@ class ProbeTest {
 
     assertThat(node.receivers(IndirectPing.class)).containsExactlyInAnyOrder("m2", "m3");
     assertThat(node.sent(IndirectPing.class))
-        .allSatisfy(
-            request -> {
-              assertThat(request.seqNo()).isEqualTo(ping.seqNo());
-              assertThat(request.target()).isEqualTo(addressOf("m4"));
-              assertThat(request.node()).isEqualTo("m4");
-              assertThat(request.nack()).isTrue();
-              assertThat(request.source()).isEqualTo(MembershipFixture.OWN_ADDRESS);
-              assertThat(request.sourceNode()).isEqualTo("me");
-            });
+        .allSatisfy(request -> {
+          assertThat(request.seqNo()).isEqualTo(ping.seqNo());
+          assertThat(request.target()).isEqualTo(addressOf("m4"));
+          assertThat(request.node()).isEqualTo("m4");
+          assertThat(request.nack()).isTrue();
+          assertThat(request.source()).isEqualTo(MembershipFixture.OWN_ADDRESS);
+          assertThat(request.sourceNode()).isEqualTo("me");
+        });
     node.streamFails();
     node.passMillis(189);
     assertThat(node.state("m4")).isEqualTo(NodeState.ALIVE);
@@ -356,12 +354,10 @@ class ProbeTest {
   @Test
   void aPredicateThatFailsChangesNothing() {
     var node =
-        ProtocolFixture.probing(
-                c ->
-                    c.disableTcpPingsForNode(
-                        name -> {
-                          throw new IllegalStateException("from the application");
-                        }))
+        ProtocolFixture.probing(c ->
+                c.disableTcpPingsForNode(name -> {
+                  throw new IllegalStateException("from the application");
+                }))
             .knowing("m2", "m4");
 
     node.awaitPing("m4");

@@ -99,20 +99,18 @@ final class ProtocolFixture {
 
   /** A core that neither gossips nor streams states, and probes only if told to. */
   static ProtocolFixture quiet(UnaryOperator<Config.Builder> settings) {
-    return started(
-        c ->
-            settings.apply(
-                c.probeInterval(Duration.ZERO)
-                    .gossipInterval(Duration.ZERO)
-                    .pushPullInterval(Duration.ZERO)));
+    return started(c ->
+        settings.apply(
+            c.probeInterval(Duration.ZERO)
+                .gossipInterval(Duration.ZERO)
+                .pushPullInterval(Duration.ZERO)));
   }
 
   /** A core that probes every 200 ms with a time limit of 10 ms, and does nothing else. */
   static ProtocolFixture probing(UnaryOperator<Config.Builder> settings) {
-    return quiet(
-        c ->
-            settings.apply(
-                c.probeInterval(Duration.ofMillis(200)).probeTimeout(Duration.ofMillis(10))));
+    return quiet(c ->
+        settings.apply(
+            c.probeInterval(Duration.ofMillis(200)).probeTimeout(Duration.ofMillis(10))));
   }
 
   ProtocolFixture knowing(String... names) {

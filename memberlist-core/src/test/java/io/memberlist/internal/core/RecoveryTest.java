@@ -23,10 +23,9 @@ class RecoveryTest {
   /** A cluster of three in which {@code c} does not answer any more. */
   private static final class Run {
     private final ProtocolFixture node =
-        ProtocolFixture.random(
-                c ->
-                    c.pushPullInterval(Duration.ofSeconds(5))
-                        .rejoin(RejoinOptions.DEFAULT.withEnabled(true)))
+        ProtocolFixture.random(c ->
+                c.pushPullInterval(Duration.ofSeconds(5))
+                    .rejoin(RejoinOptions.DEFAULT.withEnabled(true)))
             .knowing("a", "b", "c");
     private int packets;
     private int pushPulls;

@@ -36,14 +36,13 @@ class RelayTest {
 
     assertThat(node.output.packets)
         .singleElement()
-        .satisfies(
-            packet -> {
-              assertThat(packet.to()).isEqualTo(REQUESTER);
-              assertThat(packet.toName()).isEqualTo("requester");
-              assertThat(packet.crc()).isFalse();
-              assertThat(packet.kind()).isEqualTo(Metric.MESSAGES_SENT_PROBE);
-              assertThat(messages(packet)).containsExactly(new Ack(42, null));
-            });
+        .satisfies(packet -> {
+          assertThat(packet.to()).isEqualTo(REQUESTER);
+          assertThat(packet.toName()).isEqualTo("requester");
+          assertThat(packet.crc()).isFalse();
+          assertThat(packet.kind()).isEqualTo(Metric.MESSAGES_SENT_PROBE);
+          assertThat(messages(packet)).containsExactly(new Ack(42, null));
+        });
   }
 
   @Test

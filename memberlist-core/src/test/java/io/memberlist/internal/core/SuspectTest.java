@@ -22,13 +22,12 @@ class SuspectTest {
   /** Creates a table with the local node, a phantom, and others up to {@code nodes}. */
   private static MembershipFixture dogpile(int nodes) {
     var fixture =
-        MembershipFixture.node(
-            settings ->
-                settings
-                    .suspicionMult(5)
-                    .suspicionMaxTimeoutMult(2)
-                    .probeInterval(Duration.ofMillis(100))
-                    .probeTimeout(Duration.ofMillis(10)));
+        MembershipFixture.node(settings ->
+            settings
+                .suspicionMult(5)
+                .suspicionMaxTimeoutMult(2)
+                .probeInterval(Duration.ofMillis(100))
+                .probeTimeout(Duration.ofMillis(10)));
     fixture.knowing("phantom");
     for (int i = 2; i < nodes; i++) {
       fixture.knowing("peer" + i);
@@ -68,12 +67,11 @@ class SuspectTest {
   @Test
   void suspectDiesUnlessItObjects() {
     var quick =
-        MembershipFixture.node(
-                settings ->
-                    settings
-                        .probeInterval(Duration.ofMillis(1))
-                        .probeTimeout(Duration.ofNanos(500_000))
-                        .suspicionMult(1))
+        MembershipFixture.node(settings ->
+                settings
+                    .probeInterval(Duration.ofMillis(1))
+                    .probeTimeout(Duration.ofNanos(500_000))
+                    .suspicionMult(1))
             .knowing("test");
     quick.pass(Duration.ofHours(1));
 

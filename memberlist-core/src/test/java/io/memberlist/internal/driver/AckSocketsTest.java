@@ -125,18 +125,17 @@ class AckSocketsTest {
     Nodes.eventually(() -> !peer.packets.isEmpty());
     assertThat(peer.packets)
         .singleElement()
-        .satisfies(
-            parts -> {
-              assertThat(parts).hasSize(2);
-              assertThat(parts.get(0)).isEqualTo(new Ack(42, null));
-              assertThat(parts.get(1))
-                  .isInstanceOfSatisfying(
-                      Alive.class,
-                      alive -> {
-                        assertThat(alive.node()).isEqualTo("rand");
-                        assertThat(alive.incarnation()).isEqualTo(10);
-                      });
-            });
+        .satisfies(parts -> {
+          assertThat(parts).hasSize(2);
+          assertThat(parts.get(0)).isEqualTo(new Ack(42, null));
+          assertThat(parts.get(1))
+              .isInstanceOfSatisfying(
+                  Alive.class,
+                  alive -> {
+                    assertThat(alive.node()).isEqualTo("rand");
+                    assertThat(alive.incarnation()).isEqualTo(10);
+                  });
+        });
   }
 
   @Test

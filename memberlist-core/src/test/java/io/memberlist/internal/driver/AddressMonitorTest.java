@@ -304,12 +304,11 @@ class AddressMonitorTest {
 
     assertThat(lines.list)
         .singleElement()
-        .satisfies(
-            line -> {
-              assertThat(line.getLevel()).isEqualTo(Level.ERROR);
-              assertThat(line.getFormattedMessage())
-                  .contains("10.0.2.15", "this node is unreachable", "memberlist.advertise-addr");
-            });
+        .satisfies(line -> {
+          assertThat(line.getLevel()).isEqualTo(Level.ERROR);
+          assertThat(line.getFormattedMessage())
+              .contains("10.0.2.15", "this node is unreachable", "memberlist.advertise-addr");
+        });
   }
 
   /** The machine is a laptop with Wi-Fi, whose seed is localhost. */

@@ -62,10 +62,8 @@ class ClusterTest {
 
   /** Waits until one node is seen in a state, if it was not forgotten, and so many are members. */
   private static void becomes(Memberlist node, String name, NodeState state, int members) {
-    Nodes.eventually(
-        () ->
-            node.numMembers() == members
-                && node.node(name).map(n -> n.state() == state).orElse(true));
+    Nodes.eventually(() ->
+        node.numMembers() == members && node.node(name).map(n -> n.state() == state).orElse(true));
   }
 
   @Test

@@ -23,13 +23,12 @@ class ContextClassLoaderTest {
     node.shutdown();
 
     var afterwards =
-        Nodes.inBackground(
-            () -> {
-              Thread.currentThread().setContextClassLoader(foreign);
-              node.start();
-              node.join(List.of(Nodes.seed(other)));
-              return Thread.currentThread().getContextClassLoader();
-            });
+        Nodes.inBackground(() -> {
+          Thread.currentThread().setContextClassLoader(foreign);
+          node.start();
+          node.join(List.of(Nodes.seed(other)));
+          return Thread.currentThread().getContextClassLoader();
+        });
 
     assertThat(afterwards.join()).isSameAs(foreign);
     assertThat(Thread.getAllStackTraces().keySet())

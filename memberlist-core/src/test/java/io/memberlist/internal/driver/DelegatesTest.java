@@ -164,22 +164,21 @@ class DelegatesTest {
   @Test
   void hooksThatThrowDoNotHarmTheNode() {
     var pair =
-        nodes.pair(
-            c ->
-                c.delegate(
-                        new Delegate() {
-                          @Override
-                          public List<byte[]> getBroadcasts(int overhead, int limit) {
-                            throw new IllegalStateException("broadcasts");
-                          }
-                        })
-                    .ping(
-                        new PingDelegate() {
-                          @Override
-                          public byte[] ackPayload() {
-                            throw new IllegalStateException("payload");
-                          }
-                        }));
+        nodes.pair(c ->
+            c.delegate(
+                    new Delegate() {
+                      @Override
+                      public List<byte[]> getBroadcasts(int overhead, int limit) {
+                        throw new IllegalStateException("broadcasts");
+                      }
+                    })
+                .ping(
+                    new PingDelegate() {
+                      @Override
+                      public byte[] ackPayload() {
+                        throw new IllegalStateException("payload");
+                      }
+                    }));
 
     assertThat(pair.get(0).ping("b", pair.get(1).localNode().address())).isPositive();
   }

@@ -33,12 +33,11 @@ class FaultyDelegatesTest {
         nodes.start(
             "b",
             c ->
-                c.alive(
-                    peer -> {
-                      if (!peer.name().equals("b")) {
-                        throw new NoClassDefFoundError("of/The/Application");
-                      }
-                    }));
+                c.alive(peer -> {
+                  if (!peer.name().equals("b")) {
+                    throw new NoClassDefFoundError("of/The/Application");
+                  }
+                }));
 
     assertThat(b.join(List.of(Nodes.seed(a))).reached()).isEqualTo(1);
 
@@ -69,18 +68,17 @@ class FaultyDelegatesTest {
   void anErrorDuringSyncIsThrownToTheCaller() {
     var fail = new AtomicBoolean();
     var pair =
-        nodes.pair(
-            c ->
-                c.delegate(
-                    new Delegate() {
-                      @Override
-                      public byte[] localState(boolean join) {
-                        if (fail.get()) {
-                          throw new AssertionError("never empty");
-                        }
-                        return new byte[0];
-                      }
-                    }));
+        nodes.pair(c ->
+            c.delegate(
+                new Delegate() {
+                  @Override
+                  public byte[] localState(boolean join) {
+                    if (fail.get()) {
+                      throw new AssertionError("never empty");
+                    }
+                    return new byte[0];
+                  }
+                }));
     fail.set(true);
 
     assertThatThrownBy(() -> pair.get(0).sync())
@@ -95,12 +93,11 @@ class FaultyDelegatesTest {
         nodes.start(
             "a",
             c ->
-                c.alive(
-                    peer -> {
-                      if (refuse.get()) {
-                        throw new VetoException("not now");
-                      }
-                    }));
+                c.alive(peer -> {
+                  if (refuse.get()) {
+                    throw new VetoException("not now");
+                  }
+                }));
     refuse.set(true);
 
     assertThatThrownBy(() -> node.updateNode(Duration.ofSeconds(20)))
@@ -117,14 +114,13 @@ class FaultyDelegatesTest {
         nodes.start(
             "b",
             c ->
-                c.alive(
-                    peer -> {
-                      var self = node.get();
-                      if (self != null) {
-                        self.close();
-                        closed.complete(true);
-                      }
-                    }));
+                c.alive(peer -> {
+                  var self = node.get();
+                  if (self != null) {
+                    self.close();
+                    closed.complete(true);
+                  }
+                }));
     node.set(b);
 
     b.join(List.of(Nodes.seed(a)));

@@ -134,11 +134,10 @@ class HostileStreamTest {
 
       await()
           .atMost(Nodes.PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(lines.list)
-                      .extracting(line -> line.getLevel() + " " + line.getFormattedMessage())
-                      .anyMatch(line -> line.matches(expected)));
+          .untilAsserted(() ->
+              assertThat(lines.list)
+                  .extracting(line -> line.getLevel() + " " + line.getFormattedMessage())
+                  .anyMatch(line -> line.matches(expected)));
     } finally {
       socket.close();
       logger.setLevel(null);

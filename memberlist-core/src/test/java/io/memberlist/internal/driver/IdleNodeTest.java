@@ -53,11 +53,10 @@ class IdleNodeTest {
   /** Returns two joined nodes once the timer thread of the first waits without a deadline. */
   private List<Memberlist> idlePair(UnaryOperator<Config.Builder> settings) {
     var pair = nodes.pair(settings);
-    Nodes.eventually(
-        () ->
-            Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().equals("memberlist-a-deadlines"))
-                .anyMatch(thread -> thread.getState() == Thread.State.WAITING));
+    Nodes.eventually(() ->
+        Thread.getAllStackTraces().keySet().stream()
+            .filter(thread -> thread.getName().equals("memberlist-a-deadlines"))
+            .anyMatch(thread -> thread.getState() == Thread.State.WAITING));
     return pair;
   }
 
@@ -95,11 +94,10 @@ class IdleNodeTest {
           }
         };
     // only b probes, so that a has no acks to report to its delegate
-    idlePair(
-        config ->
-            config.build().name().equals("a")
-                ? config.ping(stalling).probeInterval(Duration.ZERO)
-                : config.probeInterval(Duration.ofSeconds(2)).probeTimeout(Duration.ofSeconds(1)));
+    idlePair(config ->
+        config.build().name().equals("a")
+            ? config.ping(stalling).probeInterval(Duration.ZERO)
+            : config.probeInterval(Duration.ofSeconds(2)).probeTimeout(Duration.ofSeconds(1)));
 
     stall.complete(true);
 

@@ -134,15 +134,14 @@ class InterruptTest {
     var caller = new Thread[1];
 
     var flag =
-        Nodes.inBackground(
-            () -> {
-              caller[0] = Thread.currentThread();
-              while (!Thread.currentThread().isInterrupted()) {
-                toleratingTheEnd(call, pair);
-                made.incrementAndGet();
-              }
-              return Thread.interrupted();
-            });
+        Nodes.inBackground(() -> {
+          caller[0] = Thread.currentThread();
+          while (!Thread.currentThread().isInterrupted()) {
+            toleratingTheEnd(call, pair);
+            made.incrementAndGet();
+          }
+          return Thread.interrupted();
+        });
     Nodes.eventually(() -> made.get() >= 2);
     caller[0].interrupt();
 

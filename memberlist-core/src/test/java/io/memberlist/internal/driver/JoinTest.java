@@ -423,11 +423,10 @@ class JoinTest {
     c.join(List.of(Nodes.seed(pair.get(0))));
     Nodes.members(pair.get(0), 3);
 
-    Nodes.eventually(
-        () -> {
-          pair.get(1).sync();
-          return pair.get(1).numMembers() == 3;
-        });
+    Nodes.eventually(() -> {
+      pair.get(1).sync();
+      return pair.get(1).numMembers() == 3;
+    });
   }
 
   @Test

@@ -79,13 +79,12 @@ class KeepAliveReceiverTest {
     lines.start();
     logger.addAppender(lines);
     try {
-      eventually(
-          () -> {
-            try (var abandoned = connect()) {
-              abandoned.setSoLinger(true, 0);
-              return ask(abandoned) && handshake(abandoned);
-            }
-          });
+      eventually(() -> {
+        try (var abandoned = connect()) {
+          abandoned.setSoLinger(true, 0);
+          return ask(abandoned) && handshake(abandoned);
+        }
+      });
       var silent = connect();
       assertThat(ask(silent)).isTrue();
 
@@ -104,15 +103,14 @@ class KeepAliveReceiverTest {
     node = nodes.start("a");
 
     for (int round = 0; round < 2; round++) {
-      eventually(
-          () -> {
-            closeSockets();
-            int kept = 0;
-            while (kept <= KeepAlive.MAX_IDLE && ask(connect())) {
-              kept++;
-            }
-            return kept == KeepAlive.MAX_IDLE;
-          });
+      eventually(() -> {
+        closeSockets();
+        int kept = 0;
+        while (kept <= KeepAlive.MAX_IDLE && ask(connect())) {
+          kept++;
+        }
+        return kept == KeepAlive.MAX_IDLE;
+      });
     }
   }
 
@@ -120,16 +118,15 @@ class KeepAliveReceiverTest {
   void anIdleConnectionLeavesItsPlaceToOtherStreams() {
     node = nodes.start("a", c -> c.limits(limits -> limits.withStreams(1)));
 
-    eventually(
-        () -> {
-          closeSockets();
-          try {
-            var first = connect();
-            return ask(first) && ask(connect()) && handshake(first);
-          } catch (IOException | MalformedMessageException e) {
-            return false; // The previous stream has not become idle yet.
-          }
-        });
+    eventually(() -> {
+      closeSockets();
+      try {
+        var first = connect();
+        return ask(first) && ask(connect()) && handshake(first);
+      } catch (IOException | MalformedMessageException e) {
+        return false; // The previous stream has not become idle yet.
+      }
+    });
   }
 
   @Test

@@ -48,11 +48,10 @@ class KeepAliveSocketsTest {
 
   private void sendUntilTenMore(Metric outcome) {
     long before = sender.statistics().get(outcome);
-    eventually(
-        () -> {
-          channel.send(ByteBuffer.allocate(9_000).putInt(sent++).array());
-          return channel.flush(PATIENCE) && sender.statistics().get(outcome) >= before + 10;
-        });
+    eventually(() -> {
+      channel.send(ByteBuffer.allocate(9_000).putInt(sent++).array());
+      return channel.flush(PATIENCE) && sender.statistics().get(outcome) >= before + 10;
+    });
     eventually(() -> received.size() >= sent);
     assertThat(received).isEqualTo(IntStream.range(0, sent).boxed().toList());
   }

@@ -125,10 +125,9 @@ class MetricsTest {
   void packetsAreCountedOnBothSides() {
     var pair = nodes.pair(c -> c.probeInterval(Duration.ofMillis(200)).metricsListener(listener));
 
-    Nodes.eventually(
-        () ->
-            measured.keySet().containsAll(List.of(Metric.PROBE_RTT, Metric.PROBE_NODE))
-                && measured.containsKey(Metric.GOSSIP));
+    Nodes.eventually(() ->
+        measured.keySet().containsAll(List.of(Metric.PROBE_RTT, Metric.PROBE_NODE))
+            && measured.containsKey(Metric.GOSSIP));
     for (var node : pair) {
       for (var metric : List.of(Metric.UDP_SENT, Metric.UDP_RECEIVED, Metric.MESSAGES_SENT_PROBE)) {
         Nodes.eventually(() -> node.statistics().get(metric) > 0);
@@ -140,15 +139,14 @@ class MetricsTest {
   @Test
   void aListenerThatThrowsHarmsNobody() {
     var pair =
-        nodes.pair(
-            c ->
-                c.metricsListener(
-                    new MetricsListener() {
-                      @Override
-                      public void timer(Metric metric, long nanos) {
-                        throw new IllegalStateException("from the application");
-                      }
-                    }));
+        nodes.pair(c ->
+            c.metricsListener(
+                new MetricsListener() {
+                  @Override
+                  public void timer(Metric metric, long nanos) {
+                    throw new IllegalStateException("from the application");
+                  }
+                }));
 
     assertThat(pair.get(0).join(List.of(Nodes.seed(pair.get(1)))).reached()).isEqualTo(1);
   }

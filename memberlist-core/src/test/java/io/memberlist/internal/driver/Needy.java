@@ -55,11 +55,10 @@ final class Needy {
       var started = new Phaser(1);
       for (int i = 0; i < 4; i++) {
         var request =
-            new Thread(
-                () -> {
-                  started.awaitAdvance(0);
-                  shortage.run();
-                });
+            new Thread(() -> {
+              started.awaitAdvance(0);
+              shortage.run();
+            });
         requests.add(request);
         request.start();
       }

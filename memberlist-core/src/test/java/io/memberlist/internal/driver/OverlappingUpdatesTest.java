@@ -68,13 +68,12 @@ class OverlappingUpdatesTest {
 
   @Test
   void theMetadataOfALaterJoinStay() {
-    afterNextRead.set(
-        () -> {
-          update("newer");
-          node.leave(Duration.ZERO);
-          meta = "newest";
-          node.join(List.of(Nodes.seed(peer)));
-        });
+    afterNextRead.set(() -> {
+      update("newer");
+      node.leave(Duration.ZERO);
+      meta = "newest";
+      node.join(List.of(Nodes.seed(peer)));
+    });
 
     update("older");
 

@@ -54,11 +54,10 @@ class OwnClaimTest {
         .get(0)
         .localNode()
         .runner()
-        .call(
-            (protocol, now) -> {
-              protocol.onMessage(claim, address, now, now);
-              return true;
-            })
+        .call((protocol, now) -> {
+          protocol.onMessage(claim, address, now, now);
+          return true;
+        })
         .join();
   }
 }

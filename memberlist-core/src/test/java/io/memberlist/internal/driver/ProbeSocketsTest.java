@@ -118,11 +118,10 @@ class ProbeSocketsTest {
     Nodes.members(m1, 2);
     teller.say(m1, new Suspect(1, "m2", "teller"));
 
-    Nodes.eventually(
-        () -> {
-          var seen = m1.node("m2").orElseThrow();
-          return seen.state() == NodeState.ALIVE && seen.incarnation() == 2;
-        });
+    Nodes.eventually(() -> {
+      var seen = m1.node("m2").orElseThrow();
+      return seen.state() == NodeState.ALIVE && seen.incarnation() == 2;
+    });
     assertThat(m2.localNode().incarnation()).isEqualTo(2);
   }
 

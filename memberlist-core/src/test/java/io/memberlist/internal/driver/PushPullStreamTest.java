@@ -48,29 +48,27 @@ class PushPullStreamTest {
     var state = codec.readAnswer(new ByteArrayInputStream(answer)).readPushPull();
     assertThat(state.nodes())
         .singleElement()
-        .satisfies(
-            own -> {
-              assertThat(own.name()).isEqualTo("a");
-              assertThat(own.address().ip()).containsExactly(127, 0, 0, 1);
-              assertThat(own.address().port()).isEqualTo(a.localNode().port());
-              assertThat(own.incarnation()).isEqualTo(1);
-              assertThat(own.state()).isZero();
-            });
+        .satisfies(own -> {
+          assertThat(own.name()).isEqualTo("a");
+          assertThat(own.address().ip()).containsExactly(127, 0, 0, 1);
+          assertThat(own.address().port()).isEqualTo(a.localNode().port());
+          assertThat(own.incarnation()).isEqualTo(1);
+          assertThat(own.state()).isZero();
+        });
     Nodes.members(a, 4);
   }
 
   private static List<PushNodeState> records(int count, int port) {
     byte[] versions = {1, 5, 2, 0, 0, 0};
     return IntStream.range(0, count)
-        .mapToObj(
-            i ->
-                new PushNodeState(
-                    "Test " + i,
-                    new NodeAddress(new byte[] {127, 0, 0, 1}, port),
-                    null,
-                    1,
-                    0,
-                    versions))
+        .mapToObj(i ->
+            new PushNodeState(
+                "Test " + i,
+                new NodeAddress(new byte[] {127, 0, 0, 1}, port),
+                null,
+                1,
+                0,
+                versions))
         .toList();
   }
 

@@ -93,11 +93,10 @@ class RejoinRoundsTest {
             c ->
                 c.transportFactory(network.factory())
                     .events(events)
-                    .rejoinSeeds(
-                        () -> {
-                          rounds.incrementAndGet();
-                          return source.get();
-                        })
+                    .rejoinSeeds(() -> {
+                      rounds.incrementAndGet();
+                      return source.get();
+                    })
                     .rejoin(c.build().rejoin().withEnabled(true).withInterval(INTERVAL)));
     // If a joined b, one of its rounds could overtake that join, and would rightly report news.
     b.join(List.of(Nodes.seed(a)));

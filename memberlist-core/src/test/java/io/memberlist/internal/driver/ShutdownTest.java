@@ -67,16 +67,15 @@ class ShutdownTest {
     CompletableFuture<?> flood;
     try (var peer = new Peer()) {
       flood =
-          Nodes.inBackground(
-              () -> {
-                while (!stop.get()) {
-                  try {
-                    peer.send(ping, to);
-                  } catch (IOException e) {
-                    return;
-                  }
-                }
-              });
+          Nodes.inBackground(() -> {
+            while (!stop.get()) {
+              try {
+                peer.send(ping, to);
+              } catch (IOException e) {
+                return;
+              }
+            }
+          });
       Nodes.eventually(() -> a.statistics().get(Metric.UDP_RECEIVED) > 100_000);
 
       Nodes.inBackground(a::shutdown).get(60, TimeUnit.SECONDS);

@@ -39,10 +39,9 @@ class StreamThreadsTest {
       workers.execute(release::join);
     }
     release.complete(null);
-    Nodes.eventually(
-        () ->
-            count(Thread.State.TERMINATED) == burst - StreamThreads.RESERVE
-                && count(Thread.State.TIMED_WAITING) == StreamThreads.RESERVE);
+    Nodes.eventually(() ->
+        count(Thread.State.TERMINATED) == burst - StreamThreads.RESERVE
+            && count(Thread.State.TIMED_WAITING) == StreamThreads.RESERVE);
 
     var done = new CompletableFuture<>();
     workers.execute(() -> done.complete(null));

@@ -62,19 +62,17 @@ class TrafficObserverTest {
     a.observe(sight);
 
     assertThat(List.of(sight.await("sent PING"), sight.await("sent ACK")))
-        .allSatisfy(
-            seen -> {
-              assertThat(seen.peer).isEqualTo("b");
-              assertThat(seen.address).isEqualTo(b.address());
-              assertThat(seen.bytes).isPositive();
-            });
+        .allSatisfy(seen -> {
+          assertThat(seen.peer).isEqualTo("b");
+          assertThat(seen.address).isEqualTo(b.address());
+          assertThat(seen.bytes).isPositive();
+        });
     assertThat(sight.await("received PING"))
-        .satisfies(
-            seen -> {
-              assertThat(seen.peer).isEqualTo("b");
-              assertThat(seen.address).isEqualTo(b.address());
-              assertThat(seen.bytes).isPositive();
-            });
+        .satisfies(seen -> {
+          assertThat(seen.peer).isEqualTo("b");
+          assertThat(seen.address).isEqualTo(b.address());
+          assertThat(seen.bytes).isPositive();
+        });
     assertThat(sight.await("received ACK").peer).isNull();
     Nodes.eventually( // a busy machine may be late with the first ones
         () ->

@@ -57,12 +57,11 @@ class OlderSlf4jTest {
     try {
       await()
           .atMost(Duration.ofSeconds(60))
-          .untilAsserted(
-              () ->
-                  assertThat(Files.readString(log, ISO_8859_1))
-                      .containsPattern("INFO .*first.* joined")
-                      .containsPattern("INFO .*second.* joined")
-                      .containsPattern("INFO .*Could not join the cluster, attempt 1: "));
+          .untilAsserted(() ->
+              assertThat(Files.readString(log, ISO_8859_1))
+                  .containsPattern("INFO .*first.* joined")
+                  .containsPattern("INFO .*second.* joined")
+                  .containsPattern("INFO .*Could not join the cluster, attempt 1: "));
     } finally {
       process.getOutputStream().close();
       process.waitFor();

@@ -75,18 +75,17 @@ class AllowListTest {
 
   @Test
   void allBadNetworksAreNamed() {
-    assertThatThrownBy(
-            () ->
-                AllowList.of(
-                    List.of(
-                        "10.0.0.0/8",
-                        "10.0.0.0",
-                        "10.0.0.0/33",
-                        "::/129",
-                        "host/8",
-                        "10.0.0.0/-1",
-                        "1/2/3",
-                        "")))
+    assertThatThrownBy(() ->
+            AllowList.of(
+                List.of(
+                    "10.0.0.0/8",
+                    "10.0.0.0",
+                    "10.0.0.0/33",
+                    "::/129",
+                    "host/8",
+                    "10.0.0.0/-1",
+                    "1/2/3",
+                    "")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageEndingWith(": 10.0.0.0, 10.0.0.0/33, ::/129, host/8, 10.0.0.0/-1, 1/2/3, ");
   }

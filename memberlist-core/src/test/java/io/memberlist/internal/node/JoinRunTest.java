@@ -106,14 +106,13 @@ class JoinRunTest {
     var run =
         new JoinRun(
             seed -> List.of(),
-            reached(
-                to -> {
-                  most.accumulateAndGet(active.incrementAndGet(), Math::max);
-                  together.countDown();
-                  awaitQuietly(together);
-                  active.decrementAndGet();
-                  return true;
-                }),
+            reached(to -> {
+              most.accumulateAndGet(active.incrementAndGet(), Math::max);
+              together.countDown();
+              awaitQuietly(together);
+              active.decrementAndGet();
+              return true;
+            }),
             threads);
     for (int i = 0; i < 33; i++) {
       run.addAddress(address(i));
@@ -132,15 +131,14 @@ class JoinRunTest {
     var run =
         new JoinRun(
             seed -> List.of(),
-            reached(
-                to -> {
-                  if (to.equals(address(1))) {
-                    reached.countDown();
-                  } else {
-                    awaitQuietly(never);
-                  }
-                  return true;
-                }),
+            reached(to -> {
+              if (to.equals(address(1))) {
+                reached.countDown();
+              } else {
+                awaitQuietly(never);
+              }
+              return true;
+            }),
             threads);
     run.addAddress(address(1));
     run.addAddress(address(2));

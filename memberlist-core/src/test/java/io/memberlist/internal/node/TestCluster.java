@@ -224,10 +224,9 @@ final class TestCluster {
       var unused = scheduleAt(time + LATENCY, () -> connect(to, deadline, exchange, answer));
       return answer.thenComposeAsync(
           bytes ->
-              Async.call(
-                  () ->
-                      CompletableFuture.completedFuture(
-                          exchange.readResponse(new ByteArrayInputStream(bytes)))),
+              Async.call(() ->
+                  CompletableFuture.completedFuture(
+                      exchange.readResponse(new ByteArrayInputStream(bytes)))),
           this);
     }
 

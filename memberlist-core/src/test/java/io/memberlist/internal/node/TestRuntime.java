@@ -93,12 +93,11 @@ class TestRuntime implements NodeRuntime {
 
   @Override
   public <T> CompletableFuture<T> dial(Address to, long deadline, StreamExchange<T> exchange) {
-    return Async.call(
-        () -> {
-          var answer = peer.answer(exchange.request());
-          return CompletableFuture.completedFuture(
-              exchange.readResponse(new ByteArrayInputStream(answer)));
-        });
+    return Async.call(() -> {
+      var answer = peer.answer(exchange.request());
+      return CompletableFuture.completedFuture(
+          exchange.readResponse(new ByteArrayInputStream(answer)));
+    });
   }
 
   @Override

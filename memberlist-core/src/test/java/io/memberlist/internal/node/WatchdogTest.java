@@ -126,13 +126,12 @@ class WatchdogTest {
     assertThat(after(1)).isEmpty();
     assertThat(after(60))
         .singleElement()
-        .satisfies(
-            problem -> {
-              assertThat(problem.code()).isEqualTo(Code.CALLBACK_BLOCKED);
-              assertThat(problem.text()).startsWith("An event delegate has not returned for 60 s");
-              assertThat(problem.text()).endsWith("; waiting behind it: 1");
-              assertThat(problem.since()).isBefore(clock.instant(clock.nanoTime()));
-            });
+        .satisfies(problem -> {
+          assertThat(problem.code()).isEqualTo(Code.CALLBACK_BLOCKED);
+          assertThat(problem.text()).startsWith("An event delegate has not returned for 60 s");
+          assertThat(problem.text()).endsWith("; waiting behind it: 1");
+          assertThat(problem.since()).isBefore(clock.instant(clock.nanoTime()));
+        });
   }
 
   @Test
@@ -160,12 +159,10 @@ class WatchdogTest {
     assertThat(after(2)).isEmpty();
     assertThat(after(12))
         .singleElement()
-        .satisfies(
-            problem -> {
-              assertThat(problem.code()).isEqualTo(Code.PROTOCOL_STALLED);
-              assertThat(problem.text())
-                  .startsWith("The protocol thread has been stalled for 12 s");
-            });
+        .satisfies(problem -> {
+          assertThat(problem.code()).isEqualTo(Code.PROTOCOL_STALLED);
+          assertThat(problem.text()).startsWith("The protocol thread has been stalled for 12 s");
+        });
   }
 
   @Test
@@ -176,11 +173,10 @@ class WatchdogTest {
 
     assertThat(after(50))
         .singleElement()
-        .satisfies(
-            problem -> {
-              assertThat(problem.code()).isEqualTo(Code.PACKETS_LOST);
-              assertThat(problem.text()).startsWith("The system has dropped 7 packets");
-            });
+        .satisfies(problem -> {
+          assertThat(problem.code()).isEqualTo(Code.PACKETS_LOST);
+          assertThat(problem.text()).startsWith("The system has dropped 7 packets");
+        });
     assertThat(after(70)).isEmpty();
   }
 }

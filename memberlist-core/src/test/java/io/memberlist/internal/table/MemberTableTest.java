@@ -208,13 +208,12 @@ class MemberTableTest {
 
     assertThat(draws).doesNotHaveDuplicates();
     assertThat(draws)
-        .allSatisfy(
-            names ->
-                assertThat(names)
-                    .hasSize(3)
-                    .doesNotHaveDuplicates()
-                    .doesNotContain("test0")
-                    .allMatch(name -> table.find(name).state == NodeState.ALIVE));
+        .allSatisfy(names ->
+            assertThat(names)
+                .hasSize(3)
+                .doesNotHaveDuplicates()
+                .doesNotContain("test0")
+                .allMatch(name -> table.find(name).state == NodeState.ALIVE));
   }
 
   private boolean wantedAlive(MemberRecord member) {

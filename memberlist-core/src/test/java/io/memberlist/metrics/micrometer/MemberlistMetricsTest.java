@@ -37,11 +37,10 @@ class MemberlistMetricsTest {
     assertThat(registry.getMeters()).hasSize(Metric.values().length);
     assertThat(registry.get("memberlist.msg.alive").functionCounter().count()).isZero();
     assertThat(registry.getMeters())
-        .allSatisfy(
-            meter -> {
-              assertThat(meter.getId().getTag("name")).isEqualTo("node");
-              assertThat(meter.getId().getTag("zone")).isEqualTo("a");
-            });
+        .allSatisfy(meter -> {
+          assertThat(meter.getId().getTag("name")).isEqualTo("node");
+          assertThat(meter.getId().getTag("zone")).isEqualTo("a");
+        });
   }
 
   /** Prometheus prints one help text for a name, whichever of its tags comes first. */

@@ -28,9 +28,8 @@ public final class SimNames implements Resolver {
   @Override
   public List<InetSocketAddress> services(String name) throws UnknownHostException {
     return find(name).stream()
-        .map(
-            address ->
-                InetSocketAddress.createUnresolved(IpAddress.text(address.ip()), address.port()))
+        .map(address ->
+            InetSocketAddress.createUnresolved(IpAddress.text(address.ip()), address.port()))
         .toList();
   }
 

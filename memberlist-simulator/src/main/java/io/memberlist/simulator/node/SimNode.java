@@ -333,9 +333,8 @@ public final class SimNode implements NetworkEndpoint {
 
   private SimOperation track(CompletableFuture<?> pending) {
     var operation = new SimOperation();
-    pending.whenComplete(
-        (done, e) ->
-            operation.complete(world.clock().now(), e == null ? null : Futures.failureMessage(e)));
+    pending.whenComplete((done, e) ->
+        operation.complete(world.clock().now(), e == null ? null : Futures.failureMessage(e)));
     return operation;
   }
 

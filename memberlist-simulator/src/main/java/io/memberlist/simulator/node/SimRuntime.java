@@ -259,16 +259,14 @@ final class SimRuntime implements NodeRuntime {
       return answer;
     }
     var outside = new CompletableFuture<T>();
-    answer.whenComplete(
-        (value, e) ->
-            execute(
-                () -> {
-                  if (e == null) {
-                    outside.complete(value);
-                  } else {
-                    outside.completeExceptionally(e);
-                  }
-                }));
+    answer.whenComplete((value, e) ->
+        execute(() -> {
+          if (e == null) {
+            outside.complete(value);
+          } else {
+            outside.completeExceptionally(e);
+          }
+        }));
     return outside;
   }
 

@@ -155,11 +155,10 @@ class BlockedNodeTest {
         SimCluster.of(4)
             .nodes(2)
             .behaviour(number -> Behaviour.DEFAULT.withProcessing(ofMillis(1), 1000))
-            .config(
-                (number, c) -> {
-                  c.probeInterval(ofSeconds(60));
-                  return number == 0 ? c.delegate(app) : c;
-                })
+            .config((number, c) -> {
+              c.probeInterval(ofSeconds(60));
+              return number == 0 ? c.delegate(app) : c;
+            })
             .warm();
     var blocked = cluster.node(0);
     blocked.block(ofSeconds(1));
@@ -184,11 +183,10 @@ class BlockedNodeTest {
         SimCluster.of(5)
             .nodes(2)
             .behaviour(number -> Behaviour.DEFAULT.withProcessing(ofMillis(1), 4))
-            .config(
-                (number, c) -> {
-                  c.probeInterval(ofSeconds(60));
-                  return number == 0 ? c.delegate(app) : c;
-                })
+            .config((number, c) -> {
+              c.probeInterval(ofSeconds(60));
+              return number == 0 ? c.delegate(app) : c;
+            })
             .warm();
     for (int i = 0; i < 10; i++) {
       cluster.node(1).sendBestEffort(cluster.node(0), Integer.toString(i).getBytes(UTF_8));

@@ -33,10 +33,9 @@ class BusySeedTest {
     assertThat(cluster.node(0).count(Metric.STREAMS_REFUSED_BUSY)).isEqualTo(199 - 127);
     assertThat(joins)
         .filteredOn(join -> join.result().reached() == 0)
-        .allSatisfy(
-            join ->
-                assertThat(join.result().failures().get(0).reason())
-                    .startsWith("connection closed without an answer"));
+        .allSatisfy(join ->
+            assertThat(join.result().failures().get(0).reason())
+                .startsWith("connection closed without an answer"));
   }
 
   @Tag("long")

@@ -80,11 +80,10 @@ class ConflictVoteTest {
     cluster[0] =
         SimCluster.of(7)
             .nodes(3)
-            .config(
-                (number, c) ->
-                    c.name(number == 1 ? "b" : "a")
-                        .delegate(voting.get(number))
-                        .conflict(voting.get(number)))
+            .config((number, c) ->
+                c.name(number == 1 ? "b" : "a")
+                    .delegate(voting.get(number))
+                    .conflict(voting.get(number)))
             .started();
     var a = cluster[0].node(0);
     var b = cluster[0].node(1);

@@ -75,11 +75,10 @@ class CoordinateTest {
   private static SimCluster cluster(Coordinates a, Coordinates b) {
     return SimCluster.of(8)
         .nodes(2)
-        .config(
-            (number, c) -> {
-              var own = number == 0 ? a : b;
-              return c.ping(own).events(own).gossipToTheDeadTime(ofSeconds(5));
-            })
+        .config((number, c) -> {
+          var own = number == 0 ? a : b;
+          return c.ping(own).events(own).gossipToTheDeadTime(ofSeconds(5));
+        })
         .joined();
   }
 

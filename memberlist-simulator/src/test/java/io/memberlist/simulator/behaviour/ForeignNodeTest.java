@@ -69,11 +69,10 @@ class ForeignNodeTest {
     var cluster =
         SimCluster.of(21)
             .nodes(20)
-            .config(
-                c ->
-                    c.pushPullInterval(Duration.ZERO)
-                        .rejoin(rejoin -> rejoin.withEnabled(true))
-                        .rejoinSeeds(() -> List.of("n0000000.test", "n0000001.test", "10.0.0.3")))
+            .config(c ->
+                c.pushPullInterval(Duration.ZERO)
+                    .rejoin(rejoin -> rejoin.withEnabled(true))
+                    .rejoinSeeds(() -> List.of("n0000000.test", "n0000001.test", "10.0.0.3")))
             .joined();
     cluster.run(ofMinutes(1));
     var streams = new Streams();

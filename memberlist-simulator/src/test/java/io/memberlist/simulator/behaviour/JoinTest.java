@@ -93,13 +93,12 @@ class JoinTest {
     var cluster =
         SimCluster.of(12)
             .nodes(16)
-            .config(
-                c ->
-                    c.secretKey(key(16, 1))
-                        .probeInterval(ofMillis(20))
-                        .probeTimeout(ofMillis(100)) // longer than the interval on purpose
-                        .gossipInterval(ofMillis(20))
-                        .pushPullInterval(ofMillis(200)))
+            .config(c ->
+                c.secretKey(key(16, 1))
+                    .probeInterval(ofMillis(20))
+                    .probeTimeout(ofMillis(100)) // longer than the interval on purpose
+                    .gossipInterval(ofMillis(20))
+                    .pushPullInterval(ofMillis(200)))
             .started();
 
     for (int i = 1; i < 16; i++) {
@@ -121,11 +120,10 @@ class JoinTest {
         SimCluster.of(13)
             .nodes(2)
             .network(link)
-            .config(
-                c ->
-                    c.probeInterval(ofMillis(1))
-                        .probeTimeout(ofNanos(100_000))
-                        .suspicionMaxTimeoutMult(1))
+            .config(c ->
+                c.probeInterval(ofMillis(1))
+                    .probeTimeout(ofNanos(100_000))
+                    .suspicionMaxTimeoutMult(1))
             .joined();
 
     cluster.node(0).kill();

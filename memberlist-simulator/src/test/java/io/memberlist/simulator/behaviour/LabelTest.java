@@ -20,10 +20,9 @@ class LabelTest {
     var cluster =
         SimCluster.of(15)
             .nodes(4)
-            .config(
-                (number, c) ->
-                    c.label(number < 2 ? "blah" : number == 2 ? "" : "not-blah")
-                        .secretKey(new byte[keyLength]))
+            .config((number, c) ->
+                c.label(number < 2 ? "blah" : number == 2 ? "" : "not-blah")
+                    .secretKey(new byte[keyLength]))
             .started();
     for (int i = 1; i < 4; i++) {
       var join = cluster.node(i).join(cluster.node(0));

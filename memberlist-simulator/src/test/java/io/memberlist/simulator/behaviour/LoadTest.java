@@ -80,11 +80,10 @@ class LoadTest {
         SimCluster.of(16)
             .nodes(10)
             .behaviour(number -> Behaviour.DEFAULT.withHandler(ofSeconds(1)))
-            .config(
-                c -> {
-                  delegates.add(new Counting());
-                  return c.delegate(delegates.get(delegates.size() - 1));
-                })
+            .config(c -> {
+              delegates.add(new Counting());
+              return c.delegate(delegates.get(delegates.size() - 1));
+            })
             .joined();
     var events = EventRecorder.on(cluster);
     for (int i = 0; i < 3000; i++) {

@@ -32,12 +32,11 @@ class ReservedNameTest {
         SimCluster.of(seed)
             .nodes(size)
             .improved()
-            .config(
-                config ->
-                    config
-                        .deadNodeReclaimTime(RESERVED)
-                        .pushPullInterval(Duration.ZERO)
-                        .rejoin(config.build().rejoin().withEnabled(false)))
+            .config(config ->
+                config
+                    .deadNodeReclaimTime(RESERVED)
+                    .pushPullInterval(Duration.ZERO)
+                    .rejoin(config.build().rejoin().withEnabled(false)))
             .started();
     cluster.nodes().stream().skip(1).forEach(node -> node.join(cluster.node(0)));
     cluster.awaitConverged(ofMinutes(1));

@@ -182,13 +182,11 @@ class SeedRestartTest {
     var seeds = List.of(cluster.node(0).address().toString());
     cluster
         .node(1)
-        .reconfigure(
-            config ->
-                config.rejoinSeeds(
-                    () -> {
-                      calls.incrementAndGet();
-                      return seeds;
-                    }));
+        .reconfigure(config ->
+            config.rejoinSeeds(() -> {
+              calls.incrementAndGet();
+              return seeds;
+            }));
     cluster.startAll();
     cluster.node(0).join(cluster.node(1));
     cluster.awaitConverged(FOUND);
@@ -289,13 +287,11 @@ class SeedRestartTest {
     var seeds = List.of(cluster.node(0).address().toString());
     cluster
         .node(1)
-        .reconfigure(
-            config ->
-                config.rejoinSeeds(
-                    () -> {
-                      lookups.incrementAndGet();
-                      return seeds;
-                    }));
+        .reconfigure(config ->
+            config.rejoinSeeds(() -> {
+              lookups.incrementAndGet();
+              return seeds;
+            }));
     cluster.startAll();
     cluster.nodes().forEach(node -> node.join(cluster.node(0)));
     cluster.awaitConverged(ofSeconds(2));

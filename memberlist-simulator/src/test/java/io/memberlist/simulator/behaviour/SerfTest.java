@@ -29,16 +29,15 @@ class SerfTest {
   private static SimCluster cluster(long seed, int nodes) {
     return SimCluster.of(seed)
         .nodes(nodes)
-        .config(
-            c ->
-                c.gossipInterval(ofMillis(5))
-                    .probeInterval(ofMillis(50))
-                    .probeTimeout(ofMillis(25))
-                    .suspicionMult(1)
-                    .delegateProtocolMin(2)
-                    .delegateProtocolMax(5)
-                    .delegateProtocolVersion(4)
-                    .rejoin(rejoin -> rejoin.withEnabled(true)))
+        .config(c ->
+            c.gossipInterval(ofMillis(5))
+                .probeInterval(ofMillis(50))
+                .probeTimeout(ofMillis(25))
+                .suspicionMult(1)
+                .delegateProtocolMin(2)
+                .delegateProtocolMax(5)
+                .delegateProtocolVersion(4)
+                .rejoin(rejoin -> rejoin.withEnabled(true)))
         .started();
   }
 

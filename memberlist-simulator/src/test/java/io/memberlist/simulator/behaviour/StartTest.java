@@ -18,12 +18,11 @@ class StartTest {
     var cluster =
         SimCluster.of(8)
             .nodes(1)
-            .config(
-                c ->
-                    c.protocolVersion(1)
-                        .delegateProtocolMin(12)
-                        .delegateProtocolVersion(13)
-                        .delegateProtocolMax(24))
+            .config(c ->
+                c.protocolVersion(1)
+                    .delegateProtocolMin(12)
+                    .delegateProtocolVersion(13)
+                    .delegateProtocolMax(24))
             .started();
 
     cluster.run(ofMillis(250));

@@ -32,16 +32,14 @@ class StateTest {
     var cluster =
         SimCluster.of(1)
             .nodes(2)
-            .config(
-                (number, c) ->
-                    number == 0
-                        ? c.name("same")
-                        : c.name("same")
-                            .conflict(
-                                (existing, other) -> {
-                                  conflicts.add(existing);
-                                  conflicts.add(other);
-                                }))
+            .config((number, c) ->
+                number == 0
+                    ? c.name("same")
+                    : c.name("same")
+                        .conflict((existing, other) -> {
+                          conflicts.add(existing);
+                          conflicts.add(other);
+                        }))
             .started();
 
     var join = cluster.node(1).join(cluster.node(0));
@@ -63,15 +61,14 @@ class StateTest {
     var codec = new StreamCodec(() -> CodecSettings.of(node.config()), nonce -> {}, size -> {});
     var records =
         IntStream.range(0, 3)
-            .mapToObj(
-                i ->
-                    new PushNodeState(
-                        "Test " + i,
-                        new NodeAddress(new byte[] {127, 0, 0, 1}, 7946 + i),
-                        null,
-                        1,
-                        0,
-                        VERSIONS))
+            .mapToObj(i ->
+                new PushNodeState(
+                    "Test " + i,
+                    new NodeAddress(new byte[] {127, 0, 0, 1}, 7946 + i),
+                    null,
+                    1,
+                    0,
+                    VERSIONS))
             .toList();
 
     var exchange = peer.begin(node, codec.encodePushPull(false, records, null));
@@ -80,13 +77,12 @@ class StateTest {
     var answer = codec.readAnswer(new ByteArrayInputStream(exchange.answer)).readPushPull();
     assertThat(answer.nodes())
         .singleElement()
-        .satisfies(
-            own -> {
-              assertThat(own.name()).isEqualTo(node.name());
-              assertThat(own.address()).isEqualTo(node.address());
-              assertThat(own.incarnation()).isEqualTo(1);
-              assertThat(own.state()).isZero();
-            });
+        .satisfies(own -> {
+          assertThat(own.name()).isEqualTo(node.name());
+          assertThat(own.address()).isEqualTo(node.address());
+          assertThat(own.incarnation()).isEqualTo(1);
+          assertThat(own.state()).isZero();
+        });
     assertThat(node.state().members()).isEqualTo(4);
   }
 
@@ -115,11 +111,10 @@ class StateTest {
     var cluster =
         SimCluster.of(1)
             .nodes(2)
-            .config(
-                (number, c) ->
-                    c.delegate(number == 0 ? a : b)
-                        .gossipInterval(ofMillis(100))
-                        .pushPullInterval(ofMillis(100)))
+            .config((number, c) ->
+                c.delegate(number == 0 ? a : b)
+                    .gossipInterval(ofMillis(100))
+                    .pushPullInterval(ofMillis(100)))
             .started();
 
     var join = cluster.node(1).join(cluster.node(0));

@@ -41,16 +41,15 @@ class StreamPingTest {
   }
 
   private void answering(Function<Ping, byte[]> answer) {
-    mongo.answering(
-        request -> {
-          try {
-            var ping = codec.accept(new ByteArrayInputStream(request)).readPing();
-            asked.add(ping);
-            return answer.apply(ping);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    mongo.answering(request -> {
+      try {
+        var ping = codec.accept(new ByteArrayInputStream(request)).readPing();
+        asked.add(ping);
+        return answer.apply(ping);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
   }
 
   private NodeState state() {

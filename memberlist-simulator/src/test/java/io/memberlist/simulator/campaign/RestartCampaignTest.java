@@ -188,16 +188,15 @@ class RestartCampaignTest {
       for (var observer : current) {
         var events = heard.get(observer);
         current.forEach(life -> events.putIfAbsent(life, new ArrayList<>()));
-        events.forEach(
-            (life, kinds) -> {
-              var expected =
-                  current.contains(life)
-                      ? List.of(MemberEvent.Kind.JOIN)
-                      : List.of(MemberEvent.Kind.JOIN, MemberEvent.Kind.LEAVE);
-              if (!kinds.equals(expected)) {
-                throw cluster.failure(observer + " has heard " + kinds + " of " + life);
-              }
-            });
+        events.forEach((life, kinds) -> {
+          var expected =
+              current.contains(life)
+                  ? List.of(MemberEvent.Kind.JOIN)
+                  : List.of(MemberEvent.Kind.JOIN, MemberEvent.Kind.LEAVE);
+          if (!kinds.equals(expected)) {
+            throw cluster.failure(observer + " has heard " + kinds + " of " + life);
+          }
+        });
       }
     }
   }

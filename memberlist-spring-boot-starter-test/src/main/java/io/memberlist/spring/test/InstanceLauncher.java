@@ -70,15 +70,14 @@ final class InstanceLauncher {
 
   ConfigurableApplicationContext launch(
       TestCluster cluster, String name, String seed, String... properties) {
-    LAUNCHING.set(
-        context -> {
-          // Later customizers, such as that of @DynamicPropertySource, put their sources first too.
-          BeanDefinitionRegistryPostProcessor putFirst =
-              registry -> configure(context.getEnvironment(), settings(name, seed), properties);
-          context.addBeanFactoryPostProcessor(putFirst);
-          context.addBeanFactoryPostProcessor(this::shareDatabases);
-          context.getBeanFactory().registerSingleton("memberlistTestCluster", cluster);
-        });
+    LAUNCHING.set(context -> {
+      // Later customizers, such as that of @DynamicPropertySource, put their sources first too.
+      BeanDefinitionRegistryPostProcessor putFirst =
+          registry -> configure(context.getEnvironment(), settings(name, seed), properties);
+      context.addBeanFactoryPostProcessor(putFirst);
+      context.addBeanFactoryPostProcessor(this::shareDatabases);
+      context.getBeanFactory().registerSingleton("memberlistTestCluster", cluster);
+    });
     try {
       var loader = (SmartContextLoader) configuration.getContextLoader();
       return (ConfigurableApplicationContext) loader.loadContext(configuration);

@@ -52,11 +52,10 @@ final class SliceFilters implements ContextCustomizerFactory {
       var registry = (BeanDefinitionRegistry) context.getBeanFactory();
       return filters.stream()
           .map(filter -> AnnotationUtils.getAnnotationAttributes(null, filter))
-          .flatMap(
-              filter ->
-                  TypeFilterUtils.createTypeFiltersFor(
-                      filter, context.getEnvironment(), context, registry)
-                      .stream())
+          .flatMap(filter ->
+              TypeFilterUtils.createTypeFiltersFor(
+                  filter, context.getEnvironment(), context, registry)
+                  .stream())
           .toList();
     }
   }

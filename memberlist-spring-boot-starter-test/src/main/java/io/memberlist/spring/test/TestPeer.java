@@ -89,11 +89,10 @@ public final class TestPeer {
     var application =
         cluster
             .ownership()
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "The application does not use ownership: no bean injects Ownership or"
-                            + " listens for OwnershipChangedEvent"));
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    "The application does not use ownership: no bean injects Ownership or"
+                        + " listens for OwnershipChangedEvent"));
     var own = ownership == null ? application.builderFor(memberlist()).build() : ownership;
     ownership = own;
     own.setReady(true);

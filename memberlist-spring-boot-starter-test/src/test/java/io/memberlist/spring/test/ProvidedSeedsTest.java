@@ -66,36 +66,33 @@ class ProvidedSeedsTest {
   @Test
   void aSeedThatTheProviderHasDroppedIsLeftAloneUntilItIsNamedAgain() {
     instance()
-        .run(
-            context -> {
-              registry = () -> List.of("peer-2");
-              assertThat(contactsSuccessorOfFirstPeer(context)).isFalse();
+        .run(context -> {
+          registry = () -> List.of("peer-2");
+          assertThat(contactsSuccessorOfFirstPeer(context)).isFalse();
 
-              registry = () -> List.of("peer-1");
-              context.getBean(TestCluster.class).advance(MANY_ROUNDS);
-              assertThat(context.getBean(Memberlist.class).numMembers()).isEqualTo(2);
-            });
+          registry = () -> List.of("peer-1");
+          context.getBean(TestCluster.class).advance(MANY_ROUNDS);
+          assertThat(context.getBean(Memberlist.class).numMembers()).isEqualTo(2);
+        });
   }
 
   @Test
   void aConfiguredSeedStays() {
     instance("peer-1")
-        .run(
-            context -> {
-              registry = () -> List.of("peer-2");
-              assertThat(contactsSuccessorOfFirstPeer(context)).isTrue();
-            });
+        .run(context -> {
+          registry = () -> List.of("peer-2");
+          assertThat(contactsSuccessorOfFirstPeer(context)).isTrue();
+        });
   }
 
   @Test
   void aSeedOfTheApplicationsOwnJoinStays() {
     registry = () -> List.of("peer-2");
     instance()
-        .run(
-            context -> {
-              context.getBean(Memberlist.class).join(List.of("peer-1"));
-              assertThat(contactsSuccessorOfFirstPeer(context)).isTrue();
-            });
+        .run(context -> {
+          context.getBean(Memberlist.class).join(List.of("peer-1"));
+          assertThat(contactsSuccessorOfFirstPeer(context)).isTrue();
+        });
   }
 
   enum Outage {
@@ -125,31 +122,29 @@ class ProvidedSeedsTest {
   @EnumSource
   void anOutageOfTheProviderWithdrawsNothing(Outage outage) {
     instance()
-        .run(
-            context -> {
-              begin(outage);
-              assertThat(contactsSuccessorOfFirstPeer(context)).isTrue();
-            });
+        .run(context -> {
+          begin(outage);
+          assertThat(contactsSuccessorOfFirstPeer(context)).isTrue();
+        });
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aPartitionHealsWhileTheProviderFailsOrNamesOnlyThisInstance(boolean fails) {
     instance()
-        .run(
-            context -> {
-              var cluster = context.getBean(TestCluster.class);
-              var node = context.getBean(Memberlist.class);
-              registry =
-                  () -> fails ? throwUndeclared(new IllegalStateException()) : List.of("lasting");
-              cluster.partition("lasting");
-              cluster.advance(MANY_ROUNDS);
-              assertThat(node.numMembers()).isOne();
+        .run(context -> {
+          var cluster = context.getBean(TestCluster.class);
+          var node = context.getBean(Memberlist.class);
+          registry =
+              () -> fails ? throwUndeclared(new IllegalStateException()) : List.of("lasting");
+          cluster.partition("lasting");
+          cluster.advance(MANY_ROUNDS);
+          assertThat(node.numMembers()).isOne();
 
-              cluster.heal();
-              cluster.advance(MANY_ROUNDS);
-              assertThat(node.numMembers()).isEqualTo(3);
-            });
+          cluster.heal();
+          cluster.advance(MANY_ROUNDS);
+          assertThat(node.numMembers()).isEqualTo(3);
+        });
   }
 
   @Test
@@ -166,14 +161,13 @@ class ProvidedSeedsTest {
   @Test
   void anInterruptOfTheProviderIsKept() {
     instance("peer-1")
-        .run(
-            context -> {
-              registry = () -> throwUndeclared(new InterruptedException());
+        .run(context -> {
+          registry = () -> throwUndeclared(new InterruptedException());
 
-              var seeds = context.getBean(Seeds.class).forJoin();
+          var seeds = context.getBean(Seeds.class).forJoin();
 
-              assertThat(Thread.interrupted()).isTrue();
-              assertThat(seeds).containsExactly("peer-1");
-            });
+          assertThat(Thread.interrupted()).isTrue();
+          assertThat(seeds).containsExactly("peer-1");
+        });
   }
 }

@@ -37,20 +37,19 @@ class RepeatableTest {
             "memberlist.test.seed=" + seed,
             "memberlist.join.fail-fast=true",
             "memberlist.leave.propagation-delay=0ms")
-        .run(
-            context -> {
-              var cluster = context.getBean(TestCluster.class);
-              assertThat(cluster.seed()).isEqualTo(seed);
-              cluster.advance(ofSeconds(5));
-              cluster.peer("peer-2").fail();
-              cluster.peer("peer-3").pause(ofSeconds(4));
-              cluster.advance(ofSeconds(30));
-              context
-                  .getBean(MemberlistEvents.class)
-                  .all()
-                  .forEach(event -> told.append(event.getClass().getSimpleName()).append('\n'));
-              told.append(cluster.virtual().history());
-            });
+        .run(context -> {
+          var cluster = context.getBean(TestCluster.class);
+          assertThat(cluster.seed()).isEqualTo(seed);
+          cluster.advance(ofSeconds(5));
+          cluster.peer("peer-2").fail();
+          cluster.peer("peer-3").pause(ofSeconds(4));
+          cluster.advance(ofSeconds(30));
+          context
+              .getBean(MemberlistEvents.class)
+              .all()
+              .forEach(event -> told.append(event.getClass().getSimpleName()).append('\n'));
+          told.append(cluster.virtual().history());
+        });
     return told.toString();
   }
 

@@ -90,13 +90,12 @@ public final class Traces {
         SingletonSupplier.of(
             () -> Optional.<Object>ofNullable(context.getBeanProvider(type).getIfUnique()));
     return new Traces(
-        SingletonSupplier.of(
-            () ->
-                tracer.get().isEmpty()
-                    ? ObservationRegistry.NOOP
-                    : context
-                        .getBeanProvider(ObservationRegistry.class)
-                        .getIfUnique(() -> ObservationRegistry.NOOP)),
+        SingletonSupplier.of(() ->
+            tracer.get().isEmpty()
+                ? ObservationRegistry.NOOP
+                : context
+                    .getBeanProvider(ObservationRegistry.class)
+                    .getIfUnique(() -> ObservationRegistry.NOOP)),
         () ->
             currentSpan != null
                 && tracer
@@ -152,12 +151,11 @@ public final class Traces {
   /** Encodes each header as a name line and a value line. Newlines in values become spaces. */
   private static byte[] encode(Map<String, String> headers) {
     var text = new StringBuilder();
-    headers.forEach(
-        (name, value) ->
-            text.append(name)
-                .append('\n')
-                .append(String.valueOf(value).replace('\n', ' '))
-                .append('\n'));
+    headers.forEach((name, value) ->
+        text.append(name)
+            .append('\n')
+            .append(String.valueOf(value).replace('\n', ' '))
+            .append('\n'));
     var bytes = text.toString().getBytes(UTF_8);
     return bytes.length > MAX_BYTES ? NO_TRACE : bytes;
   }

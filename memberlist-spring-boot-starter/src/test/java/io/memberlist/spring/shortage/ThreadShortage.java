@@ -35,9 +35,8 @@ public final class ThreadShortage implements AutoCloseable {
         .disableClassFormatChanges()
         .with(AgentBuilder.RedefinitionStrategy.RETRANSFORMATION)
         .type(is(CleanThreads.class))
-        .transform(
-            (type, description, loader, module, domain) ->
-                type.visit(Advice.to(NewThread.class).on(named("newThread"))))
+        .transform((type, description, loader, module, domain) ->
+            type.visit(Advice.to(NewThread.class).on(named("newThread"))))
         .installOn(ByteBuddyAgent.install());
   }
 

@@ -345,16 +345,15 @@ class ThreadShortageTest {
         var unused =
             coordinator
                 .runNow("job")
-                .exceptionally(
-                    refusal -> {
-                      // A stage may block, but this thread has to end the shortage first.
-                      if (Thread.currentThread() != caller) {
-                        trial.shortageEnded.join();
-                        coordinator.runNow("job").join();
-                      }
-                      Trial.note("went on");
-                      return null;
-                    });
+                .exceptionally(refusal -> {
+                  // A stage may block, but this thread has to end the shortage first.
+                  if (Thread.currentThread() != caller) {
+                    trial.shortageEnded.join();
+                    coordinator.runNow("job").join();
+                  }
+                  Trial.note("went on");
+                  return null;
+                });
         await(() -> trial.hasLogged("Could not run job on demand: there was no"));
         await(trial.shortage::hasRefusedTwice);
       }

@@ -130,10 +130,9 @@ final class Trial implements AutoCloseable {
 
   /** Waits until the idle thread of the log has ended, so that the next line needs a new one. */
   void awaitQuietLog() {
-    await(
-        () ->
-            Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(thread -> thread.getName().equals("memberlist-log")));
+    await(() ->
+        Thread.getAllStackTraces().keySet().stream()
+            .noneMatch(thread -> thread.getName().equals("memberlist-log")));
   }
 
   /**
@@ -146,11 +145,10 @@ final class Trial implements AutoCloseable {
       instance
           .memberlist()
           .channel("busy-" + i, ChannelHandler.NONE)
-          .execute(
-              () -> {
-                busy.complete(null);
-                shortageEnded.join();
-              });
+          .execute(() -> {
+            busy.complete(null);
+            shortageEnded.join();
+          });
       await(busy::isDone);
     }
     workersAreExempt = false;

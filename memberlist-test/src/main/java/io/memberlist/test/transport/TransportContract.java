@@ -252,12 +252,11 @@ public abstract class TransportContract {
       var received = async(() -> accepted.input().readNBytes(LONG_STREAM));
       var answered = async(() -> dialled.input().readNBytes(LONG_STREAM));
       var answering =
-          async(
-              () -> {
-                accepted.output().write(back);
-                accepted.output().flush();
-                return back;
-              });
+          async(() -> {
+            accepted.output().write(back);
+            accepted.output().flush();
+            return back;
+          });
       dialled.output().write(there);
       dialled.output().flush();
 

@@ -28,12 +28,11 @@ import org.jspecify.annotations.Nullable;
 final class Faults {
 
   private static final ExecutorService LATER =
-      Executors.newSingleThreadExecutor(
-          task -> {
-            var thread = new Thread(task, "faults");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newSingleThreadExecutor(task -> {
+        var thread = new Thread(task, "faults");
+        thread.setDaemon(true);
+        return thread;
+      });
 
   private static final Map<Integer, PacketListener> LISTENERS = new ConcurrentHashMap<>();
 
@@ -91,14 +90,13 @@ final class Faults {
       @Override
       public long writeTo(byte[] buffer, int offset, int length, Address to) {
         var before = buffer.clone();
-        LATER.submit(
-            () -> {
-              long end = System.nanoTime() + 1_000_000_000;
-              while (Arrays.equals(before, buffer) && System.nanoTime() - end < 0) {
-                Thread.onSpinWait();
-              }
-              return good.writeTo(buffer, offset, length, to);
-            });
+        LATER.submit(() -> {
+          long end = System.nanoTime() + 1_000_000_000;
+          while (Arrays.equals(before, buffer) && System.nanoTime() - end < 0) {
+            Thread.onSpinWait();
+          }
+          return good.writeTo(buffer, offset, length, to);
+        });
         return System.nanoTime();
       }
     };
@@ -322,12 +320,11 @@ final class Faults {
       @Override
       public void start(PacketListener packets, StreamListener streams) {
         good.start(packets, streams);
-        LATER.execute(
-            () -> {
-              var thread = new Thread(Faults::forever, "left behind");
-              thread.setDaemon(true);
-              thread.start();
-            });
+        LATER.execute(() -> {
+          var thread = new Thread(Faults::forever, "left behind");
+          thread.setDaemon(true);
+          thread.start();
+        });
         try {
           LATER.submit(() -> {}).get();
         } catch (Exception e) {

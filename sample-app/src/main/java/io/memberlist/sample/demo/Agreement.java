@@ -34,10 +34,9 @@ final class Agreement {
         && views.cut().isEmpty()
         && observing.stream()
             .filter(other -> other != view)
-            .noneMatch(
-                other ->
-                    view.memberlist().node(other.name()).isPresent()
-                        || other.memberlist().node(view.name()).isPresent());
+            .noneMatch(other ->
+                view.memberlist().node(other.name()).isPresent()
+                    || other.memberlist().node(view.name()).isPresent());
   }
 
   private static Map<String, Object> matrix(List<View> views) {

@@ -201,9 +201,8 @@ final class DemoNodes implements SmartLifecycle {
         .ping(null)
         .metricsListener(null)
         .rejoinSeeds(() -> List.of(own.localNode().addressText()))
-        .transportFactory(
-            context ->
-                new DemoTransport(NetTransport.factory().create(context), link, context.nodeName()))
+        .transportFactory(context ->
+            new DemoTransport(NetTransport.factory().create(context), link, context.nodeName()))
         .build();
   }
 

@@ -35,12 +35,11 @@ final class DemoTransport implements Transport {
     this.inner = inner;
     this.link = link;
     late =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              var thread = new Thread(task, "memberlist-" + nodeName + "-late");
-              thread.setDaemon(true);
-              return thread;
-            });
+        Executors.newSingleThreadScheduledExecutor(task -> {
+          var thread = new Thread(task, "memberlist-" + nodeName + "-late");
+          thread.setDaemon(true);
+          return thread;
+        });
   }
 
   @Override
@@ -55,11 +54,10 @@ final class DemoTransport implements Transport {
 
   @Override
   public void start(PacketListener packets, StreamListener streams) {
-    link.onSever(
-        () -> {
-          severed = true;
-          shutdown();
-        });
+    link.onSever(() -> {
+      severed = true;
+      shutdown();
+    });
     inner.start(
         new PacketListener() {
           @Override

@@ -189,10 +189,9 @@ final class PropagationTracker {
   /** Processes new changes, and returns the page's fields that combine data from all nodes. */
   synchronized Map<String, Object> update(ClusterViews views, Recorders recorders) {
     views.views().stream()
-        .flatMap(
-            view ->
-                recorders.of(view.name()).drainChanges().stream()
-                    .map(change -> new Seen(view.name(), change)))
+        .flatMap(view ->
+            recorders.of(view.name()).drainChanges().stream()
+                .map(change -> new Seen(view.name(), change)))
         .sorted(Comparator.comparingLong(seen -> seen.change().nanos()))
         .forEach(seen -> take(seen.view(), seen.change()));
     var observers = Observers.of(views);
@@ -328,12 +327,11 @@ final class PropagationTracker {
   private List<List<Object>> told(Rumour rumour) {
     return rumour.known.entrySet().stream()
         .sorted(Map.Entry.comparingByValue())
-        .map(
-            heard -> {
-              var by = senders.of(heard.getKey(), heard.getValue(), rumour.known);
-              long after = TimeUnit.NANOSECONDS.toMillis(heard.getValue() - rumour.first);
-              return List.<Object>of(by == null ? "" : by, heard.getKey(), after);
-            })
+        .map(heard -> {
+          var by = senders.of(heard.getKey(), heard.getValue(), rumour.known);
+          long after = TimeUnit.NANOSECONDS.toMillis(heard.getValue() - rumour.first);
+          return List.<Object>of(by == null ? "" : by, heard.getKey(), after);
+        })
         .toList();
   }
 

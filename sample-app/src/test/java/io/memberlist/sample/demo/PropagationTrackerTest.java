@@ -40,10 +40,8 @@ class PropagationTrackerTest {
   private static Views views(List<List<String>> cut, String... names) {
     var views =
         Stream.of(names)
-            .map(
-                name ->
-                    new ClusterViews.View(
-                        name, Memberlist.of(Config.local().name(name).build()), true))
+            .map(name ->
+                new ClusterViews.View(name, Memberlist.of(Config.local().name(name).build()), true))
             .toList();
     return new Views(views, cut);
   }

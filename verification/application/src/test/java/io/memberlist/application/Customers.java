@@ -31,10 +31,8 @@ final class Customers implements AutoCloseable {
     this.deployment = deployment;
     threads =
         IntStream.range(0, COUNT)
-            .mapToObj(
-                customer ->
-                    CompletableFuture.runAsync(
-                        () -> run(customer), task -> new Thread(task).start()))
+            .mapToObj(customer ->
+                CompletableFuture.runAsync(() -> run(customer), task -> new Thread(task).start()))
             .toList();
   }
 

@@ -116,11 +116,8 @@ final class Deployment implements AutoCloseable {
   /** Returns the lines that contain the text, from the logs of all instances, running or not. */
   List<String> logged(String text) {
     return started.stream()
-        .flatMap(
-            each ->
-                each.log().stream()
-                    .filter(line -> line.contains(text))
-                    .map(line -> each + ": " + line))
+        .flatMap(each ->
+            each.log().stream().filter(line -> line.contains(text)).map(line -> each + ": " + line))
         .toList();
   }
 

@@ -111,11 +111,10 @@ final class Instance {
 
   private CompletableFuture<String> bodyOf(HttpRequest.Builder request) {
     return send(request.header("Cookie", cookie))
-        .thenApply(
-            response -> {
-              assertThat(response.statusCode()).as("%s of %s", response, name).isEqualTo(200);
-              return response.body();
-            });
+        .thenApply(response -> {
+          assertThat(response.statusCode()).as("%s of %s", response, name).isEqualTo(200);
+          return response.body();
+        });
   }
 
   private static CompletableFuture<HttpResponse<String>> send(HttpRequest.Builder request) {

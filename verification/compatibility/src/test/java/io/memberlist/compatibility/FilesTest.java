@@ -43,11 +43,10 @@ class FilesTest {
     assertThat(members).hasSize(45).contains("größe-1/127.46.0.3:17946");
 
     application("memberlist.rejoin.peers-file", file)
-        .run(
-            context ->
-                assertThat(context.getBean(Seeds.class).get())
-                    .containsExactlyInAnyOrderElementsOf(members)
-                    .allSatisfy(SettingText::checkSeed));
+        .run(context ->
+            assertThat(context.getBean(Seeds.class).get())
+                .containsExactlyInAnyOrderElementsOf(members)
+                .allSatisfy(SettingText::checkSeed));
   }
 
   @ParameterizedTest
@@ -61,9 +60,8 @@ class FilesTest {
     assertThat(keys).extracting(key -> key.length).containsExactly(32, 16, 24, 16);
 
     application("memberlist.encryption.keyring-file", file)
-        .run(
-            context ->
-                assertThat(context.getBean(Config.class).keyring().keys())
-                    .containsExactlyElementsOf(keys));
+        .run(context ->
+            assertThat(context.getBean(Config.class).keyring().keys())
+                .containsExactlyElementsOf(keys));
   }
 }

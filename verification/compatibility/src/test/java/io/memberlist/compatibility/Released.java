@@ -55,11 +55,10 @@ public final class Released {
     today.forEach(
         (name, details) -> entries.computeIfAbsent(name, key -> new TreeSet<>()).addAll(details));
     var text = new StringBuilder();
-    entries.forEach(
-        (name, details) -> {
-          text.append(name).append('\n');
-          details.forEach(each -> text.append(INDENTED).append(each).append('\n'));
-        });
+    entries.forEach((name, details) -> {
+      text.append(name).append('\n');
+      details.forEach(each -> text.append(INDENTED).append(each).append('\n'));
+    });
     Files.createDirectories(FOLDER);
     Files.writeString(file, text);
   }
@@ -67,17 +66,16 @@ public final class Released {
   /** What of the record is not there today, in a sentence each. */
   private List<String> missingIn(Map<String, ? extends Collection<String>> today) {
     var missing = new ArrayList<String>();
-    entries.forEach(
-        (name, details) -> {
-          var now = today.get(name);
-          if (now == null) {
-            missing.add(name + " is gone");
-          } else {
-            details.stream()
-                .filter(line -> !now.contains(line))
-                .forEach(line -> missing.add(name + " no longer has: " + line));
-          }
-        });
+    entries.forEach((name, details) -> {
+      var now = today.get(name);
+      if (now == null) {
+        missing.add(name + " is gone");
+      } else {
+        details.stream()
+            .filter(line -> !now.contains(line))
+            .forEach(line -> missing.add(name + " no longer has: " + line));
+      }
+    });
     return missing;
   }
 

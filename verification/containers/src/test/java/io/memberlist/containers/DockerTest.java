@@ -108,12 +108,11 @@ class DockerTest {
     var log = host.folder().resolve(name + ".log");
 
     Host.await("two members that answer over UDP, in " + log)
-        .untilAsserted(
-            () -> {
-              if (host.attempt("kill -0 $(cat application.pid)").isEmpty()) {
-                throw new IllegalStateException("The application has ended:\n" + Host.read(log));
-              }
-              assertThat(Replicas.hasMembers(host, "127.0.0.1", 2)).isTrue();
-            });
+        .untilAsserted(() -> {
+          if (host.attempt("kill -0 $(cat application.pid)").isEmpty()) {
+            throw new IllegalStateException("The application has ended:\n" + Host.read(log));
+          }
+          assertThat(Replicas.hasMembers(host, "127.0.0.1", 2)).isTrue();
+        });
   }
 }

@@ -43,12 +43,11 @@ final class Replicas {
   /** Waits until that many form one cluster, get each other's evictions, and run their job. */
   void awaitCluster(int size) throws IOException {
     Host.await(size + " instances that list each other")
-        .until(
-            () -> {
-              var addresses = addresses();
-              return addresses.size() == size
-                  && addresses.stream().allMatch(each -> hasMembers(host, each, size));
-            });
+        .until(() -> {
+          var addresses = addresses();
+          return addresses.size() == size
+              && addresses.stream().allMatch(each -> hasMembers(host, each, size));
+        });
     var addresses = addresses();
     for (var sender : addresses) {
       var before = addresses.stream().map(this::price).toList();

@@ -21,10 +21,9 @@ enum Library {
 
   static String classPath(Set<Library> wanted) {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-        .filter(
-            entry ->
-                Stream.of(values())
-                    .allMatch(each -> wanted.contains(each) || !entry.matches(each.pattern)))
+        .filter(entry ->
+            Stream.of(values())
+                .allMatch(each -> wanted.contains(each) || !entry.matches(each.pattern)))
         .collect(Collectors.joining(File.pathSeparator));
   }
 }

@@ -59,9 +59,8 @@ final class LostCallsTable {
   /** Shows the most common events first, which are measured last. */
   synchronized String markdown() {
     var lines = new StringBuilder();
-    rows.forEach(
-        (row, cells) ->
-            lines.insert(0, "| " + row.title + " | " + String.join(" | ", cells) + " |\n"));
+    rows.forEach((row, cells) ->
+        lines.insert(0, "| " + row.title + " | " + String.join(" | ", cells) + " |\n"));
     return HEAD + lines;
   }
 

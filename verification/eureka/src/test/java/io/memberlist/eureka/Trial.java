@@ -67,13 +67,12 @@ final class Trial {
   private List<String> firstCall(long readyAt) {
     fleet.awaitCallsTo(fleet.instances);
     return fleet.callers.stream()
-        .map(
-            caller ->
-                caller.callsSince(0).stream()
-                    .filter(call -> call.reached(fleet.victim()))
-                    .mapToLong(Call::start)
-                    .min()
-                    .orElseThrow())
+        .map(caller ->
+            caller.callsSince(0).stream()
+                .filter(call -> call.reached(fleet.victim()))
+                .mapToLong(Call::start)
+                .min()
+                .orElseThrow())
         .map(first -> String.format(Locale.ROOT, "%.1f", Math.max(0, first - readyAt) / 1000.0))
         .toList();
   }

@@ -75,13 +75,12 @@ class AgentContractTest {
   void queriesAnswerWithTheirFields(Kind kind) {
     var node = cluster.startProcess(kind, NodeSpec.named("a"));
 
-    QUERIES.forEach(
-        (command, fields) -> {
-          var reply = node.process().demand(command);
-          assertThat(reply.get("cmd").asString()).isEqualTo(command);
-          assertThat(reply.get("tookMs").isNumber()).isTrue();
-          assertThat(reply.propertyNames()).as(command).containsAll(fields);
-        });
+    QUERIES.forEach((command, fields) -> {
+      var reply = node.process().demand(command);
+      assertThat(reply.get("cmd").asString()).isEqualTo(command);
+      assertThat(reply.get("tookMs").isNumber()).isTrue();
+      assertThat(reply.propertyNames()).as(command).containsAll(fields);
+    });
   }
 
   @ParameterizedTest

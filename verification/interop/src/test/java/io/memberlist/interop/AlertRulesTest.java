@@ -100,14 +100,13 @@ class AlertRulesTest {
   private static String series(Statistics statistics) {
     return Arrays.stream(Metric.values())
         .filter(metric -> metric.kind() == Metric.Kind.COUNTER && metric.tag() != null)
-        .map(
-            metric ->
-                "{series: '%s_total{%s=\"%s\"}', values: 0 %s}"
-                    .formatted(
-                        metric.meter().replace('.', '_'),
-                        metric.tag(),
-                        metric.tagValue(),
-                        statistics.get(metric)))
+        .map(metric ->
+            "{series: '%s_total{%s=\"%s\"}', values: 0 %s}"
+                .formatted(
+                    metric.meter().replace('.', '_'),
+                    metric.tag(),
+                    metric.tagValue(),
+                    statistics.get(metric)))
         .collect(Collectors.joining(", "));
   }
 

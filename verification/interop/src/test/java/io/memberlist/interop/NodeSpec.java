@@ -171,9 +171,8 @@ final class NodeSpec {
         List.of(
             "--dver", delegateVersions[0] + "," + delegateVersions[1] + "," + delegateVersions[2]));
     arguments.add("--compress=" + compress);
-    settings.forEach(
-        (setting, value) ->
-            arguments.addAll(List.of("--set", setting.field + "=" + Setting.text(value))));
+    settings.forEach((setting, value) ->
+        arguments.addAll(List.of("--set", setting.field + "=" + Setting.text(value))));
     keys.forEach(key -> arguments.addAll(List.of("--key", key)));
     addText(arguments, "--label", label);
     addText(arguments, "--advertise", advertise);

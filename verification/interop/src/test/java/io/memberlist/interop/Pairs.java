@@ -34,18 +34,13 @@ final class Pairs implements ArgumentsProvider {
   static Stream<Arguments> wanted(Arguments... all) {
     var only = System.getProperty("interop.only", "");
     return Stream.of(all)
-        .map(
-            each ->
-                only.equals("agent")
-                    ? Arguments.of(
-                        Arrays.stream(each.get())
-                            .map(kind -> kind == JAVA ? AGENT : kind)
-                            .toArray())
-                    : each)
-        .filter(
-            each ->
-                !only.equals("go")
-                    || Arrays.stream(each.get()).allMatch(kind -> ((Kind) kind).isGo()));
+        .map(each ->
+            only.equals("agent")
+                ? Arguments.of(
+                    Arrays.stream(each.get()).map(kind -> kind == JAVA ? AGENT : kind).toArray())
+                : each)
+        .filter(each ->
+            !only.equals("go") || Arrays.stream(each.get()).allMatch(kind -> ((Kind) kind).isGo()));
   }
 
   private static Arguments pair(Kind first, Kind second) {

@@ -116,11 +116,10 @@ class SerfTest {
         "event here",
         () ->
             node.recorder().payloads.stream()
-                .anyMatch(
-                    message ->
-                        message[0] == USER_EVENT
-                            && new String(message, StandardCharsets.ISO_8859_1)
-                                .contains("release-42")));
+                .anyMatch(message ->
+                    message[0] == USER_EVENT
+                        && new String(message, StandardCharsets.ISO_8859_1)
+                            .contains("release-42")));
     Await.until("event at the other agent", () -> second.log().contains("deploy"));
   }
 

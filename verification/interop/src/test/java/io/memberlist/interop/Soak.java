@@ -287,10 +287,9 @@ final class Soak implements AutoCloseable {
       }
       observers()
           .filter(each -> !members.get(each).isAlive())
-          .forEach(
-              each -> {
-                throw new AssertionError(members.get(each).name + " has ended by itself");
-              });
+          .forEach(each -> {
+            throw new AssertionError(members.get(each).name + " has ended by itself");
+          });
       if (++ticks % TICKS_PER_MESSAGE == 0) {
         talk();
       }

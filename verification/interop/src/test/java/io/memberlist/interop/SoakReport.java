@@ -49,14 +49,13 @@ final class SoakReport {
   /** A leak raises every late sample. The streams and threads of the last fault raise only some. */
   private List<String> growth(String name, ToLongFunction<Usage> what, LongUnaryOperator allowed) {
     var grown = new ArrayList<String>();
-    usages.forEach(
-        (member, samples) -> {
-          long limit = allowed.applyAsLong(early(samples, what));
-          if (lastQuarter(samples, what).allMatch(value -> value > limit)) {
-            var values = samples.stream().map(what::applyAsLong).toList();
-            grown.add(member + " holds more and more " + name + ": " + values);
-          }
-        });
+    usages.forEach((member, samples) -> {
+      long limit = allowed.applyAsLong(early(samples, what));
+      if (lastQuarter(samples, what).allMatch(value -> value > limit)) {
+        var values = samples.stream().map(what::applyAsLong).toList();
+        grown.add(member + " holds more and more " + name + ": " + values);
+      }
+    });
     return grown;
   }
 
@@ -81,24 +80,22 @@ final class SoakReport {
   @Override
   public String toString() {
     var text = new StringBuilder("times in seconds, median and longest\n");
-    noticed.forEach(
-        (fault, times) ->
-            text.append(
-                "%-10s %3d times, noticed %s, over %s%n"
-                    .formatted(fault, times.size(), seconds(times), seconds(whole.get(fault)))));
+    noticed.forEach((fault, times) ->
+        text.append(
+            "%-10s %3d times, noticed %s, over %s%n"
+                .formatted(fault, times.size(), seconds(times), seconds(whole.get(fault)))));
     text.append("after a quarter of the time and in the last one: KiB of heap, threads, files\n");
-    usages.forEach(
-        (member, samples) ->
-            text.append(
-                "%-12s %6d %6d, %3d %3d, %3d %3d%n"
-                    .formatted(
-                        member,
-                        early(samples, Usage::heap) / KIB,
-                        late(samples, Usage::heap) / KIB,
-                        early(samples, Usage::threads),
-                        late(samples, Usage::threads),
-                        early(samples, Usage::descriptors),
-                        late(samples, Usage::descriptors))));
+    usages.forEach((member, samples) ->
+        text.append(
+            "%-12s %6d %6d, %3d %3d, %3d %3d%n"
+                .formatted(
+                    member,
+                    early(samples, Usage::heap) / KIB,
+                    late(samples, Usage::heap) / KIB,
+                    early(samples, Usage::threads),
+                    late(samples, Usage::threads),
+                    early(samples, Usage::descriptors),
+                    late(samples, Usage::descriptors))));
     return text.toString();
   }
 

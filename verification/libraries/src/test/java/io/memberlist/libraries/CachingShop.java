@@ -127,12 +127,11 @@ final class CachingShop implements AutoCloseable {
             name, PlatformTransactionManager.class, () -> new DataSourceTransactionManager(source));
       }
       context.register(Caching.class, Prices.class);
-      context.addApplicationListener(
-          event -> {
-            if (event instanceof CacheClearedEvent clear) {
-              cleared.add(clear.getCacheName() + " " + clear.getCause());
-            }
-          });
+      context.addApplicationListener(event -> {
+        if (event instanceof CacheClearedEvent clear) {
+          cleared.add(clear.getCacheName() + " " + clear.getCause());
+        }
+      });
       context.refresh();
     }
 

@@ -259,11 +259,10 @@ class CopiesTest {
     start(Kind.TRANSACTION_AWARE);
 
     b.transactions("first")
-        .executeWithoutResult(
-            status -> {
-              List.of("tea", "rum").forEach(b::price);
-              onAnotherThread(() -> change("prices", "tea"));
-            });
+        .executeWithoutResult(status -> {
+          List.of("tea", "rum").forEach(b::price);
+          onAnotherThread(() -> change("prices", "tea"));
+        });
 
     assertThat(b.cache("prices").get("rum")).isNotNull();
     assertThat(b.price("tea")).isEqualTo("new");
@@ -325,13 +324,12 @@ class CopiesTest {
     start(kind);
 
     var c =
-        shop.start(
-            early -> {
-              early.cache("prices").put("tea", "old");
-              early.cache("countries").put("NZ", "New Zealand");
-              early.cache("users").put("tea", "old");
-              change("prices", "tea");
-            });
+        shop.start(early -> {
+          early.cache("prices").put("tea", "old");
+          early.cache("countries").put("NZ", "New Zealand");
+          early.cache("users").put("tea", "old");
+          change("prices", "tea");
+        });
 
     assertThat(c.price("tea")).isEqualTo("new");
     assertThat(c.cache("users").get("tea", () -> shop.load("tea"))).isEqualTo("new");
@@ -346,11 +344,10 @@ class CopiesTest {
   void soAreThoseOfACacheThatIsFilledByHand(Kind kind) {
     start(kind);
     var c =
-        shop.start(
-            early -> {
-              early.cache("users").put("ann", "old");
-              change("users", "ann");
-            });
+        shop.start(early -> {
+          early.cache("users").put("ann", "old");
+          change("users", "ann");
+        });
 
     c.user("bob");
     shop.settle();
@@ -418,13 +415,12 @@ class CopiesTest {
     b.price("tea");
 
     a.transactions("first")
-        .executeWithoutResult(
-            status -> {
-              for (int i = 0; i < 10_001; i++) {
-                a.cache("countries").evict(new SimpleKey(i, i));
-                a.cache("prices").evict("rum");
-              }
-            });
+        .executeWithoutResult(status -> {
+          for (int i = 0; i < 10_001; i++) {
+            a.cache("countries").evict(new SimpleKey(i, i));
+            a.cache("prices").evict("rum");
+          }
+        });
     shop.settle();
 
     assertThat(b.cleared).containsExactly("countries DROPPED");
@@ -439,13 +435,12 @@ class CopiesTest {
     var supports = a.transactions("first");
     supports.setPropagationBehavior(TransactionDefinition.PROPAGATION_SUPPORTS);
 
-    supports.executeWithoutResult(
-        status -> {
-          a.cache("prices").evict("tea");
-          onAnotherThread(shop::settle);
-          onAnotherThread(() -> b.price("tea"));
-          shop.database.put("tea", "new");
-        });
+    supports.executeWithoutResult(status -> {
+      a.cache("prices").evict("tea");
+      onAnotherThread(shop::settle);
+      onAnotherThread(() -> b.price("tea"));
+      shop.database.put("tea", "new");
+    });
     shop.settle();
 
     assertThat(b.price("tea")).isEqualTo("new");

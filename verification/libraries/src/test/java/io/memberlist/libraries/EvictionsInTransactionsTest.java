@@ -197,11 +197,10 @@ class EvictionsInTransactionsTest {
     }
 
     assertThat(evictions(calling.bean(Prices.class)))
-        .allSatisfy(
-            (name, eviction) ->
-                assertThat(cases().stream().filter(each -> onlyTheOtherIsStale(each, eviction)))
-                    .as(name)
-                    .isEmpty());
+        .allSatisfy((name, eviction) ->
+            assertThat(cases().stream().filter(each -> onlyTheOtherIsStale(each, eviction)))
+                .as(name)
+                .isEmpty());
     assertThat(cases())
         .as("a change without an eviction, which shows that the other can be found stale")
         .anyMatch(each -> onlyTheOtherIsStale(each, afterwards(this::emptyHere)));
@@ -267,13 +266,12 @@ class EvictionsInTransactionsTest {
       JdbcTemplate database, Propagation propagation, boolean commits, Runnable body) {
     var template = new TransactionTemplate(managers.get(database));
     template.setPropagationBehavior(propagation.value());
-    template.executeWithoutResult(
-        status -> {
-          body.run();
-          if (!commits) {
-            status.setRollbackOnly();
-          }
-        });
+    template.executeWithoutResult(status -> {
+      body.run();
+      if (!commits) {
+        status.setRollbackOnly();
+      }
+    });
   }
 
   private int readThere() {

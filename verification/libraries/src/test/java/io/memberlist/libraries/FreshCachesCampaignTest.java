@@ -71,14 +71,13 @@ class FreshCachesCampaignTest {
 
   /** Starts an instance that warms its caches up while the others go on. */
   private Instance start() {
-    return shop.start(
-        early -> {
-          KEYS.forEach(early::price);
-          KEYS.forEach(early::user);
-          if (instances.size() == 3) {
-            meanwhile();
-          }
-        });
+    return shop.start(early -> {
+      KEYS.forEach(early::price);
+      KEYS.forEach(early::user);
+      if (instances.size() == 3) {
+        meanwhile();
+      }
+    });
   }
 
   private void steps(int count) {
@@ -136,20 +135,19 @@ class FreshCachesCampaignTest {
     }
     instance
         .transactions("first")
-        .executeWithoutResult(
-            outer -> {
-              if (!puts && random.nextBoolean()) {
-                instance.transactions("second").executeWithoutResult(inner -> changeBoth.run());
-              } else {
-                changeBoth.run();
-              }
-              meanwhile();
-              if (random.nextInt(3) == 0) {
-                outer.setRollbackOnly();
-              } else {
-                shop.database.put(key, value);
-              }
-            });
+        .executeWithoutResult(outer -> {
+          if (!puts && random.nextBoolean()) {
+            instance.transactions("second").executeWithoutResult(inner -> changeBoth.run());
+          } else {
+            changeBoth.run();
+          }
+          meanwhile();
+          if (random.nextInt(3) == 0) {
+            outer.setRollbackOnly();
+          } else {
+            shop.database.put(key, value);
+          }
+        });
   }
 
   private void restart(int index) {

@@ -81,13 +81,12 @@ class JdbcTransactionsTest {
 
   private void transaction(int propagation, boolean commit, Runnable body) {
     new TransactionTemplate(manager, new DefaultTransactionDefinition(propagation))
-        .executeWithoutResult(
-            status -> {
-              body.run();
-              if (!commit) {
-                status.setRollbackOnly();
-              }
-            });
+        .executeWithoutResult(status -> {
+          body.run();
+          if (!commit) {
+            status.setRollbackOnly();
+          }
+        });
   }
 
   private void assertSentAndStored(String... names) {

@@ -53,13 +53,12 @@ class JtaTransactionsTest {
 
   private void transaction(int propagation, boolean commit, Runnable body) {
     new TransactionTemplate(manager, new DefaultTransactionDefinition(propagation))
-        .executeWithoutResult(
-            status -> {
-              body.run();
-              if (!commit) {
-                status.setRollbackOnly();
-              }
-            });
+        .executeWithoutResult(status -> {
+          body.run();
+          if (!commit) {
+            status.setRollbackOnly();
+          }
+        });
   }
 
   @Test

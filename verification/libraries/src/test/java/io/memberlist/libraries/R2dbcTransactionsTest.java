@@ -294,16 +294,14 @@ class R2dbcTransactionsTest {
   }
 
   private Mono<Void> inBlockingTransaction(int propagation, String name, boolean commit) {
-    return Mono.fromRunnable(
-        () ->
-            blocking(propagation)
-                .executeWithoutResult(
-                    status -> {
-                      plain.publish(new Changed(name));
-                      if (!commit) {
-                        status.setRollbackOnly();
-                      }
-                    }));
+    return Mono.fromRunnable(() ->
+        blocking(propagation)
+            .executeWithoutResult(status -> {
+              plain.publish(new Changed(name));
+              if (!commit) {
+                status.setRollbackOnly();
+              }
+            }));
   }
 
   @Test

@@ -323,9 +323,8 @@ class SecondLevelCacheTest {
           session -> session.createMutationQuery("update Product set price = 30").executeUpdate());
       await().until(() -> price(id) == 30 && isCached(id));
 
-      write(
-          session ->
-              session.createNativeMutationQuery("update Product set price = 40").executeUpdate());
+      write(session ->
+          session.createNativeMutationQuery("update Product set price = 40").executeUpdate());
 
       await().until(() -> price(id) == 40);
     }

@@ -247,14 +247,12 @@ class WebSocketGuardsTest {
     var way = ways.get(2);
     var roles = Set.of(Thread.State.NEW);
 
-    assertThatThrownBy(
-            () ->
-                way.template().convertAndSend("/topic/news", (Object) "pay", with("roles", roles)))
+    assertThatThrownBy(() ->
+            way.template().convertAndSend("/topic/news", (Object) "pay", with("roles", roles)))
         .isInstanceOf(MessageDeliveryException.class)
         .hasMessageContaining("header 'roles'");
-    assertThatThrownBy(
-            () ->
-                way.template().convertAndSendToUser("ann", "/queue/mail", "hi", with("odd", this)))
+    assertThatThrownBy(() ->
+            way.template().convertAndSendToUser("ann", "/queue/mail", "hi", with("odd", this)))
         .hasMessageContaining("header 'odd'");
 
     assertThat(receivedWithRelay(way)).isEmpty();

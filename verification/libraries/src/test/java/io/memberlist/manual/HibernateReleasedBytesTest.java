@@ -147,11 +147,9 @@ class HibernateReleasedBytesTest {
 
     awaitEviction(TENANT_ENTRY);
     // Hibernate does not see this change, so only a note that was evicted shows it.
-    asTenant(
-        session ->
-            session.doReturningWork(
-                connection ->
-                    connection.createStatement().executeUpdate("update Note set stars=5")));
+    asTenant(session ->
+        session.doReturningWork(
+            connection -> connection.createStatement().executeUpdate("update Note set stars=5")));
     assertThat(stars(1)).isEqualTo(3);
 
     sendEviction(TENANT_ENTRY);

@@ -29,13 +29,12 @@ class CustomizerTest {
               "memberlist.label=shop",
               "memberlist.join.seeds=" + seed.seed(),
               "memberlist.leave.propagation-delay=0")
-          .run(
-              context -> {
-                var node = context.getBean(Memberlist.class);
+          .run(context -> {
+            var node = context.getBean(Memberlist.class);
 
-                assertThat(node.config().suspicionMult()).isEqualTo(6);
-                await().atMost(Duration.ofSeconds(30)).until(() -> node.numMembers() == 2);
-              });
+            assertThat(node.config().suspicionMult()).isEqualTo(6);
+            await().atMost(Duration.ofSeconds(30)).until(() -> node.numMembers() == 2);
+          });
     }
   }
 }

@@ -82,34 +82,30 @@ class EventsPageTest {
   @Test
   void aChangedPriceReachesAnotherInstance(CapturedOutput output) throws Exception {
     var runner = runner("PriceList");
-    runner.run(
-        a ->
-            runner.run(
-                b -> {
-                  Recipe.join(a, b);
-                  assertThat(a).doesNotHaveBean(ClusterEventCodec.class);
+    runner.run(a ->
+        runner.run(b -> {
+          Recipe.join(a, b);
+          assertThat(a).doesNotHaveBean(ClusterEventCodec.class);
 
-                  invokeMethod(a.getBean("example"), "change", "tea", new BigDecimal("9.950"));
+          invokeMethod(a.getBean("example"), "change", "tea", new BigDecimal("9.950"));
 
-                  awaitLine(output, "tea costs");
-                  assertThat(output).containsOnlyOnce("tea costs 9.950");
-                }));
+          awaitLine(output, "tea costs");
+          assertThat(output).containsOnlyOnce("tea costs 9.950");
+        }));
   }
 
   @Test
   void anOrderOfReactiveCodeReachesAnotherInstance(CapturedOutput output) throws Exception {
     var runner = runner("Orders").withBean(loader.loadClass("Page$Printer"));
-    runner.run(
-        a ->
-            runner.run(
-                b -> {
-                  Recipe.join(a, b);
+    runner.run(a ->
+        runner.run(b -> {
+          Recipe.join(a, b);
 
-                  Mono<Void> placed = invokeMethod(a.getBean("example"), "place", Mono.just(7L));
-                  placed.block();
+          Mono<Void> placed = invokeMethod(a.getBean("example"), "place", Mono.just(7L));
+          placed.block();
 
-                  awaitLine(output, "heard OrderPlaced[id=7]");
-                }));
+          awaitLine(output, "heard OrderPlaced[id=7]");
+        }));
   }
 
   @Test
@@ -141,31 +137,28 @@ class EventsPageTest {
   @Test
   void pricesAreReloadedAfterARestartOfTheNode(CapturedOutput output) throws Exception {
     var runner = runner("PriceReloader");
-    runner.run(
-        a ->
-            runner.run(
-                b -> {
-                  Recipe.join(a, b);
+    runner.run(a ->
+        runner.run(b -> {
+          Recipe.join(a, b);
 
-                  b.getBean(Memberlist.class).shutdown();
-                  b.getBean(Memberlist.class).start();
+          b.getBean(Memberlist.class).shutdown();
+          b.getBean(Memberlist.class).start();
 
-                  awaitLine(output, "reloading all prices");
-                }));
+          awaitLine(output, "reloading all prices");
+        }));
   }
 
   @Test
   void missedEventsOfTheReportsReloadNothing(CapturedOutput output) throws Exception {
     runner("PriceReloader")
         .withPropertyValues("spring.application.name=reports")
-        .run(
-            context -> {
-              var sender = context.getBean(Memberlist.class).localNode().name();
+        .run(context -> {
+          var sender = context.getBean(Memberlist.class).localNode().name();
 
-              context.publishEvent(new ClusterEventsMissedEvent(this, sender, Gap.Cause.DROPPED));
+          context.publishEvent(new ClusterEventsMissedEvent(this, sender, Gap.Cause.DROPPED));
 
-              assertThat(output).doesNotContain("reloading all prices");
-            });
+          assertThat(output).doesNotContain("reloading all prices");
+        });
   }
 
   private static void awaitLine(CapturedOutput output, String text) {

@@ -87,10 +87,8 @@ record Example(Block block) {
   /** Each value replaces the existing one, unless a comment on its line says to keep that too. */
   void addTo(Map<String, String> settings) {
     properties()
-        .forEach(
-            (name, value) ->
-                settings.merge(
-                    name, value, (old, added) -> merges(name) ? old + "," + added : added));
+        .forEach((name, value) ->
+            settings.merge(name, value, (old, added) -> merges(name) ? old + "," + added : added));
   }
 
   private boolean merges(String name) {

@@ -150,10 +150,8 @@ final class ExampleProcess {
 
   private static String dependencies(boolean withStarter) {
     return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-        .filter(
-            entry ->
-                SPRING.matcher(entry).matches()
-                    || (withStarter && STARTER.matcher(entry).matches()))
+        .filter(entry ->
+            SPRING.matcher(entry).matches() || (withStarter && STARTER.matcher(entry).matches()))
         .collect(joining(File.pathSeparator));
   }
 

@@ -36,25 +36,23 @@ class OwnCacheTest {
                   "memberlist.standalone=true", "memberlist.leave.propagation-delay=0")
               .withBean(roles);
 
-      runner.run(
-          a ->
-              runner.run(
-                  b -> {
-                    Recipe.join(a, b);
-                    Object ours = a.getBean(roles);
-                    Object theirs = b.getBean(roles);
-                    invokeMethod(ours, "of", "ann");
-                    invokeMethod(theirs, "of", "ann");
-                    invokeMethod(theirs, "of", "bob");
+      runner.run(a ->
+          runner.run(b -> {
+            Recipe.join(a, b);
+            Object ours = a.getBean(roles);
+            Object theirs = b.getBean(roles);
+            invokeMethod(ours, "of", "ann");
+            invokeMethod(theirs, "of", "ann");
+            invokeMethod(theirs, "of", "bob");
 
-                    invokeMethod(ours, "change", "ann", "admin");
-                    assertThat(cached(ours)).as("the writer reads its own change").isEmpty();
-                    awaitCached(theirs, Set.of("bob"));
+            invokeMethod(ours, "change", "ann", "admin");
+            assertThat(cached(ours)).as("the writer reads its own change").isEmpty();
+            awaitCached(theirs, Set.of("bob"));
 
-                    b.getBean(Memberlist.class).shutdown();
-                    b.getBean(Memberlist.class).start();
-                    awaitCached(theirs, Set.of());
-                  }));
+            b.getBean(Memberlist.class).shutdown();
+            b.getBean(Memberlist.class).start();
+            awaitCached(theirs, Set.of());
+          }));
     }
   }
 

@@ -90,17 +90,15 @@ class PropertiesTableTest {
       groups.computeIfAbsent(group(name), key -> new TreeMap<>()).put(name, property);
     }
     var text = new StringBuilder();
-    groups.forEach(
-        (group, properties) -> {
-          text.append("\n### ").append(group).append("\n\n");
-          text.append("| property | default | meaning |\n|---|---|---|\n");
-          properties.forEach(
-              (name, property) ->
-                  text.append(
-                      "| `%s` | %s | %s |%n"
-                          .formatted(name, property.value, property.meaning)
-                          .replace("\r", "")));
-        });
+    groups.forEach((group, properties) -> {
+      text.append("\n### ").append(group).append("\n\n");
+      text.append("| property | default | meaning |\n|---|---|---|\n");
+      properties.forEach((name, property) ->
+          text.append(
+              "| `%s` | %s | %s |%n"
+                  .formatted(name, property.value, property.meaning)
+                  .replace("\r", "")));
+    });
     return text.append("\n").toString().replace("|  |", "| |");
   }
 

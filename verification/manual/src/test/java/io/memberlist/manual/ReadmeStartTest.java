@@ -187,11 +187,10 @@ class ReadmeStartTest {
 
     for (int port : PORTS) {
       soon()
-          .untilAsserted(
-              () ->
-                  assertShows(
-                      JSON.readTree(firstBlock("json")),
-                      JSON.readTree(get(port, "/actuator/memberlist"))));
+          .untilAsserted(() ->
+              assertShows(
+                  JSON.readTree(firstBlock("json")),
+                  JSON.readTree(get(port, "/actuator/memberlist"))));
     }
     assertThat(console()).contains("is now called");
     assertEvictionsAreShared();
@@ -213,11 +212,10 @@ class ReadmeStartTest {
   /** The job is due only at night, so this looks it up among the coordinator's jobs. */
   private void assertTheJobIsCoordinated() {
     soon()
-        .untilAsserted(
-            () -> {
-              var status = JSON.readTree(get(PORTS.get(0), "/actuator/memberlist/instances"));
-              assertThat(status.path("jobs").toString()).contains("sendReports");
-            });
+        .untilAsserted(() -> {
+          var status = JSON.readTree(get(PORTS.get(0), "/actuator/memberlist/instances"));
+          assertThat(status.path("jobs").toString()).contains("sendReports");
+        });
   }
 
   private void assertEvictionsAreShared() throws Exception {

@@ -117,11 +117,10 @@ class ReadmeTableTest {
       // Two instances that are alone also differ for a moment, but never name the same owner.
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () -> {
-                assertThat(first.owner()).isPresent().isEqualTo(second.owner());
-                assertThat(first.call()).isNotEqualTo(second.call());
-              });
+          .untilAsserted(() -> {
+            assertThat(first.owner()).isPresent().isEqualTo(second.owner());
+            assertThat(first.call()).isNotEqualTo(second.call());
+          });
     }
   }
 

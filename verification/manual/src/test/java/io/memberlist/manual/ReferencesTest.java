@@ -84,11 +84,10 @@ class ReferencesTest {
 
     assertThat(sections)
         .isNotEmpty()
-        .allSatisfy(
-            section ->
-                assertThat(section.lines().filter(line -> line.matches("(#|- |\\|).*")))
-                    .as(section.lines().findFirst().orElseThrow())
-                    .startsWith("### What can fail silently"));
+        .allSatisfy(section ->
+            assertThat(section.lines().filter(line -> line.matches("(#|- |\\|).*")))
+                .as(section.lines().findFirst().orElseThrow())
+                .startsWith("### What can fail silently"));
   }
 
   @Test
@@ -183,14 +182,13 @@ class ReferencesTest {
         .results()
         .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
         .map(title -> title.replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-'))
-        .forEach(
-            anchor -> {
-              int number = 0;
-              var unique = anchor;
-              while (!anchors.add(unique)) {
-                unique = anchor + "-" + ++number;
-              }
-            });
+        .forEach(anchor -> {
+          int number = 0;
+          var unique = anchor;
+          while (!anchors.add(unique)) {
+            unique = anchor + "-" + ++number;
+          }
+        });
     ANCHOR.matcher(text).results().forEach(anchor -> anchors.add(anchor.group(1)));
     return anchors;
   }

@@ -83,18 +83,16 @@ class RequestsPageTest {
             .withBean(Levels.class)
             .withBean(example);
 
-    runner.run(
-        a ->
-            runner.run(
-                b -> {
-                  join(a, b);
+    runner.run(a ->
+        runner.run(b -> {
+          join(a, b);
 
-                  ReflectionTestUtils.invokeMethod(
-                      a.getBean(example), "setEverywhere", "org.example", LogLevel.DEBUG);
+          ReflectionTestUtils.invokeMethod(
+              a.getBean(example), "setEverywhere", "org.example", LogLevel.DEBUG);
 
-                  assertThat(List.of(a.getBean(Levels.class).set, b.getBean(Levels.class).set))
-                      .containsOnly(Map.of("org.example", LogLevel.DEBUG));
-                }));
+          assertThat(List.of(a.getBean(Levels.class).set, b.getBean(Levels.class).set))
+              .containsOnly(Map.of("org.example", LogLevel.DEBUG));
+        }));
   }
 
   private static void join(ApplicationContext a, ApplicationContext b) {

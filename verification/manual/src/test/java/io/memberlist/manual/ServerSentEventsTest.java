@@ -44,31 +44,28 @@ class ServerSentEventsTest {
                   "memberlist.standalone=true", "memberlist.leave.propagation-delay=0")
               .withBean(stream);
 
-      runner.run(
-          a ->
-              runner.run(
-                  b -> {
-                    Recipe.join(a, b);
-                    var mvc = MockMvcBuilders.standaloneSetup(b.getBean(stream)).build();
-                    var result = mvc.perform(get("/news")).andReturn();
-                    var response = result.getResponse();
+      runner.run(a ->
+          runner.run(b -> {
+            Recipe.join(a, b);
+            var mvc = MockMvcBuilders.standaloneSetup(b.getBean(stream)).build();
+            var result = mvc.perform(get("/news")).andReturn();
+            var response = result.getResponse();
 
-                    a.getBean(ClusterEventPublisher.class).publish(news);
-                    await()
-                        .atMost(Duration.ofSeconds(30))
-                        .untilAsserted(
-                            () ->
-                                assertThat(response.getContentAsString())
-                                    .matches("(:\n\n)*data: ?sale\n\n(:\n\n)*"));
+            a.getBean(ClusterEventPublisher.class).publish(news);
+            await()
+                .atMost(Duration.ofSeconds(30))
+                .untilAsserted(() ->
+                    assertThat(response.getContentAsString())
+                        .matches("(:\n\n)*data: ?sale\n\n(:\n\n)*"));
 
-                    b.close();
-                    assertThatNoException()
-                        .as("the stream ends with the application")
-                        .isThrownBy(() -> result.getAsyncResult(30_000));
-                    assertThat(mvc.perform(get("/news")).andReturn().getAsyncResult(30_000))
-                        .as("a stream that begins during the shutdown ends without an error")
-                        .isNull();
-                  }));
+            b.close();
+            assertThatNoException()
+                .as("the stream ends with the application")
+                .isThrownBy(() -> result.getAsyncResult(30_000));
+            assertThat(mvc.perform(get("/news")).andReturn().getAsyncResult(30_000))
+                .as("a stream that begins during the shutdown ends without an error")
+                .isNull();
+          }));
     }
   }
 

@@ -112,9 +112,8 @@ class StartFailuresTest {
         .lines()
         .filter(line -> line.startsWith("| `"))
         .map(line -> line.substring(3, line.indexOf('`', 3)).split("…", -1))
-        .map(
-            parts ->
-                Pattern.compile(Arrays.stream(parts).map(Pattern::quote).collect(joining(".*"))))
+        .map(parts ->
+            Pattern.compile(Arrays.stream(parts).map(Pattern::quote).collect(joining(".*"))))
         .toList();
   }
 }

@@ -109,12 +109,11 @@ class TenantConsumersTest {
       awaitAllTenants(a);
 
       try (var b = start("b", "memberlist.join.seeds=" + a.seed())) {
-        eventually(
-            () -> {
-              assertThat(consumers(b)).isNotEmpty();
-              assertThat(Stream.concat(consumers(a).stream(), consumers(b).stream()))
-                  .containsExactlyInAnyOrderElementsOf(TENANTS);
-            });
+        eventually(() -> {
+          assertThat(consumers(b)).isNotEmpty();
+          assertThat(Stream.concat(consumers(a).stream(), consumers(b).stream()))
+              .containsExactlyInAnyOrderElementsOf(TENANTS);
+        });
       }
 
       awaitAllTenants(a);

@@ -69,11 +69,10 @@ class TestingPageTest {
 
     assertThat(tests)
         .hasSize(4)
-        .allSatisfy(
-            test -> {
-              assertThat(source).contains(test.indent(2).replaceAll("(?m)^ +$", ""));
-              assertThat(test.lines()).hasSizeLessThanOrEqualTo(10);
-            });
+        .allSatisfy(test -> {
+          assertThat(source).contains(test.indent(2).replaceAll("(?m)^ +$", ""));
+          assertThat(test.lines()).hasSizeLessThanOrEqualTo(10);
+        });
   }
 
   @ParameterizedTest

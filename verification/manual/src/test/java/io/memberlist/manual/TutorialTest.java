@@ -192,17 +192,16 @@ class TutorialTest {
     await()
         .atMost(Duration.ofMinutes(2))
         .pollInterval(Duration.ofMillis(250))
-        .untilAsserted(
-            () -> {
-              var actual = new StringBuilder();
-              for (var command : commands) {
-                actual.append(command.call());
-              }
-              if (expected.contains("…")) {
-                assertThat(actual).containsPattern(pattern);
-              } else {
-                assertThat(actual.toString()).isEqualTo(expected);
-              }
-            });
+        .untilAsserted(() -> {
+          var actual = new StringBuilder();
+          for (var command : commands) {
+            actual.append(command.call());
+          }
+          if (expected.contains("…")) {
+            assertThat(actual).containsPattern(pattern);
+          } else {
+            assertThat(actual.toString()).isEqualTo(expected);
+          }
+        });
   }
 }

@@ -100,11 +100,10 @@ class DiagramsTest {
     }
 
     var arrows = new StringBuilder();
-    uses.forEach(
-        (module, all) ->
-            all.stream()
-                .filter(used -> all.stream().noneMatch(other -> reaches(other, used, uses)))
-                .forEach(used -> arrows.append(arrow(boxes.get(module), boxes.get(used)))));
+    uses.forEach((module, all) ->
+        all.stream()
+            .filter(used -> all.stream().noneMatch(other -> reaches(other, used, uses)))
+            .forEach(used -> arrows.append(arrow(boxes.get(module), boxes.get(used)))));
     assertDrawn("modules.svg", arrows);
   }
 

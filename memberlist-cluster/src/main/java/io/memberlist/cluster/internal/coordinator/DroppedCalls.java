@@ -65,12 +65,11 @@ final class DroppedCalls {
    * @param aliveAt when the peer was last seen alive and not suspected
    */
   synchronized void holderFailed(long aliveAt) {
-    leftToOthers.forEach(
-        (call, at) -> {
-          if (aliveAt - at < UNNOTICED_NANOS) {
-            dropped(call);
-          }
-        });
+    leftToOthers.forEach((call, at) -> {
+      if (aliveAt - at < UNNOTICED_NANOS) {
+        dropped(call);
+      }
+    });
     leftToOthers.clear();
   }
 

@@ -64,16 +64,15 @@ final class GuardedMethods {
     if (coordinator == null && duties.role().role() != Role.HOLDING) {
       return;
     }
-    methods.forEach(
-        (name, method) -> {
-          // The call that has created a lazy bean here may be creating it on the coordinator too.
-          boolean settled =
-              method.addedAt == null || now - method.addedAt >= shared.settings().settleNanos();
-          boolean lacked = settled && coordinator != null && coordinator.lacksMethod(name);
-          if (lacked != method.lacked) {
-            move(name, method, lacked);
-          }
-        });
+    methods.forEach((name, method) -> {
+      // The call that has created a lazy bean here may be creating it on the coordinator too.
+      boolean settled =
+          method.addedAt == null || now - method.addedAt >= shared.settings().settleNanos();
+      boolean lacked = settled && coordinator != null && coordinator.lacksMethod(name);
+      if (lacked != method.lacked) {
+        move(name, method, lacked);
+      }
+    });
   }
 
   private void move(String name, Method method, boolean lacked) {

@@ -77,22 +77,19 @@ final class PeriodicCalls {
   void update(long now) {
     var actions = new ArrayList<Runnable>();
     synchronized (this) {
-      timers.forEach(
-          (key, timer) -> {
-            var later = timer.kept;
-            if (later != null && !timer.runningLate && nanosLeft(key, timer) <= 0) {
-              turns
-                  .openIfFree(key.job, () -> ended(key.period, timer, now))
-                  .ifPresent(
-                      turn -> {
-                        timer.kept = null;
-                        timer.runningLate = true;
-                        actions.add(
-                            () ->
-                                Turns.give(turn, later, why -> shared.skips().call(key.job, why)));
-                      });
-            }
-          });
+      timers.forEach((key, timer) -> {
+        var later = timer.kept;
+        if (later != null && !timer.runningLate && nanosLeft(key, timer) <= 0) {
+          turns
+              .openIfFree(key.job, () -> ended(key.period, timer, now))
+              .ifPresent(turn -> {
+                timer.kept = null;
+                timer.runningLate = true;
+                actions.add(
+                    () -> Turns.give(turn, later, why -> shared.skips().call(key.job, why)));
+              });
+        }
+      });
     }
     actions.forEach(Runnable::run);
   }

@@ -67,9 +67,8 @@ final class RunsToPassOn {
     }
     return pendingRuns
         .all()
-        .filter(
-            time ->
-                !time.cutOff && !time.leftOut && !time.offSchedule && !blindPeriods.covers(time))
+        .filter(time ->
+            !time.cutOff && !time.leftOut && !time.offSchedule && !blindPeriods.covers(time))
         .filter(time -> history.covering(time.job, time.due) == null)
         .limit(MOST)
         .toList();

@@ -83,12 +83,11 @@ final class EvictionQueues {
   /** Schedules the timers again after a restart, because a node drops its timers when it stops. */
   void restart() {
     searches.restart();
-    caches.forEach(
-        (name, cache) -> {
-          if (cache.resting) {
-            rest(name, cache);
-          }
-        });
+    caches.forEach((name, cache) -> {
+      if (cache.resting) {
+        rest(name, cache);
+      }
+    });
   }
 
   private void applyWaiting(String name, Sender sender) {
@@ -101,12 +100,11 @@ final class EvictionQueues {
         return;
       }
       var applied = sender.waiting.remove().applied;
-      overtaken.forEach(
-          (other, waits) -> {
-            if (!other.equals(eviction.cache())) {
-              waits.overtakers.add(eviction);
-            }
-          });
+      overtaken.forEach((other, waits) -> {
+        if (!other.equals(eviction.cache())) {
+          waits.overtakers.add(eviction);
+        }
+      });
       if (covered && clearedAt >= sender.lastAppliedAt) {
         sender.lastAppliedAt = clearedAt;
         applied.run();

@@ -58,23 +58,21 @@ public final class WaitingEvictions {
   /** Returns what must be sent for the evictions that were added after that {@link #number}. */
   public List<Eviction> since(long start) {
     var due = new TreeMap<Long, Eviction>();
-    caches.forEach(
-        (name, cache) -> {
-          var evictions = cache.kept;
-          if (cache.dropped != null && cache.dropped.last > start) {
-            var all = evictions.values().stream().reduce(cache.dropped, Span::with);
-            evictions = Map.of(new Eviction(name, null, true), all);
-          }
-          evictions.forEach(
-              (eviction, span) -> {
-                if (span.last > start) {
-                  due.put(span.last, eviction);
-                }
-                if (span.first > start && span.first < span.last && caches.size() > 1) {
-                  due.put(span.first, new Eviction(name, eviction.key())); // announced only once
-                }
-              });
-        });
+    caches.forEach((name, cache) -> {
+      var evictions = cache.kept;
+      if (cache.dropped != null && cache.dropped.last > start) {
+        var all = evictions.values().stream().reduce(cache.dropped, Span::with);
+        evictions = Map.of(new Eviction(name, null, true), all);
+      }
+      evictions.forEach((eviction, span) -> {
+        if (span.last > start) {
+          due.put(span.last, eviction);
+        }
+        if (span.first > start && span.first < span.last && caches.size() > 1) {
+          due.put(span.first, new Eviction(name, eviction.key())); // announced only once
+        }
+      });
+    });
     return List.copyOf(due.values());
   }
 

@@ -21,12 +21,11 @@ public final class HandOff {
     // application's executor may run it repeatedly: for each tenant, or after a failure.
     var claimedBy = new AtomicReference<@Nullable Object>();
     try {
-      executor.execute(
-          () -> {
-            if (claimedBy.compareAndExchange(null, Thread.currentThread()) != WITHDRAWN) {
-              task.run();
-            }
-          });
+      executor.execute(() -> {
+        if (claimedBy.compareAndExchange(null, Thread.currentThread()) != WITHDRAWN) {
+          task.run();
+        }
+      });
     } catch (OutOfMemoryError e) {
       var runner = claimedBy.compareAndExchange(null, WITHDRAWN);
       if (runner == null) {

@@ -69,11 +69,10 @@ public final class Call {
   public CompletableFuture<Set<String>> missing() {
     addressAll();
     return ask(Kind.CLAIM, NO_KEY)
-        .thenApply(
-            answers ->
-                answers.values().values().stream()
-                    .flatMap(report -> report.missing().stream())
-                    .collect(Collectors.toUnmodifiableSet()));
+        .thenApply(answers ->
+            answers.values().values().stream()
+                .flatMap(report -> report.missing().stream())
+                .collect(Collectors.toUnmodifiableSet()));
   }
 
   private void addressAll() {
@@ -84,21 +83,19 @@ public final class Call {
   private CompletableFuture<Void> claim() {
     addressAll();
     return round(Kind.CLAIM, NO_KEY)
-        .thenAccept(
-            reports -> {
-              claims = reports;
-              reports.forEach((member, report) -> tickets.put(member, report.ticket()));
-            });
+        .thenAccept(reports -> {
+          claims = reports;
+          reports.forEach((member, report) -> tickets.put(member, report.ticket()));
+        });
   }
 
   private void requireUnused() {
     var users = new TreeMap<String, String>();
-    claims.forEach(
-        (member, report) -> {
-          if (report.keys().indexOf(fingerprint) == 0) {
-            users.put(member, "encrypts with this key; rotate to another one first");
-          }
-        });
+    claims.forEach((member, report) -> {
+      if (report.keys().indexOf(fingerprint) == 0) {
+        users.put(member, "encrypts with this key; rotate to another one first");
+      }
+    });
     if (!users.isEmpty()) {
       throw new KeyRotationException(users);
     }
@@ -113,11 +110,10 @@ public final class Call {
   private CompletableFuture<ClusterKeys> commit(Kind kind) {
     return round(kind, NO_KEY)
         .thenApply(this::result)
-        .exceptionallyCompose(
-            failure ->
-                ask(Kind.UNDO, NO_KEY)
-                    .handle((answers, ignored) -> failure)
-                    .thenCompose(CompletableFuture::failedFuture));
+        .exceptionallyCompose(failure ->
+            ask(Kind.UNDO, NO_KEY)
+                .handle((answers, ignored) -> failure)
+                .thenCompose(CompletableFuture::failedFuture));
   }
 
   private CompletableFuture<Map<String, Report>> round(Kind kind, byte[] key) {
@@ -208,26 +204,25 @@ public final class Call {
   }
 
   private CompletableFuture<ClusterKeys> logged(String what, CompletableFuture<ClusterKeys> call) {
-    return call.whenComplete(
-        (keys, failure) -> {
-          if (failure != null) {
-            var cause = failure.getCause() == null ? failure : failure.getCause();
-            log.warn("The {} key {} has not finished. {}", what, fingerprint, cause.getMessage());
-          } else if (what.equals(REMOVAL) && !keys.changed()) {
-            log.warn(
-                "No member holds the key {}, so nothing was removed. They hold {}",
-                fingerprint,
-                UntrustedText.escape(keys.keys().toString()));
-          } else if (keys.outdated().isEmpty()) {
-            log.info("The {} key {} has finished on all members", what, fingerprint);
-          } else {
-            log.warn(
-                "The {} key {} has finished. Change the configured keys of {}: they cannot rejoin"
-                    + " after a restart once their key is removed",
-                what,
-                fingerprint,
-                keys.outdated().stream().map(UntrustedText::escape).toList());
-          }
-        });
+    return call.whenComplete((keys, failure) -> {
+      if (failure != null) {
+        var cause = failure.getCause() == null ? failure : failure.getCause();
+        log.warn("The {} key {} has not finished. {}", what, fingerprint, cause.getMessage());
+      } else if (what.equals(REMOVAL) && !keys.changed()) {
+        log.warn(
+            "No member holds the key {}, so nothing was removed. They hold {}",
+            fingerprint,
+            UntrustedText.escape(keys.keys().toString()));
+      } else if (keys.outdated().isEmpty()) {
+        log.info("The {} key {} has finished on all members", what, fingerprint);
+      } else {
+        log.warn(
+            "The {} key {} has finished. Change the configured keys of {}: they cannot rejoin"
+                + " after a restart once their key is removed",
+            what,
+            fingerprint,
+            keys.outdated().stream().map(UntrustedText::escape).toList());
+      }
+    });
   }
 }

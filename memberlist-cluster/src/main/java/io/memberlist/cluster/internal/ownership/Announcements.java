@@ -177,23 +177,22 @@ final class Announcements {
   void send(Announcement own, Collection<String> applications) {
     var brief = own.withoutRoster();
     var receivers = new LinkedHashMap<Message, List<String>>();
-    peers.forEach(
-        (name, peer) -> {
-          var member = peer.member;
-          if (member == null) {
-            return;
-          }
-          boolean asks = peer.toAsk && (peer.inTouch || isCandidate(member, applications));
-          boolean sibling = peer.said != null && peer.said.application().equals(own.application());
-          var content = sibling ? own : brief;
-          if (asks || (peer.inTouch && !content.equals(peer.told))) {
-            peer.awaited |= asks && peer.said == null;
-            peer.told = content;
-            var message = new Message(content, asks ? Announcement.ASK : Announcement.TELL);
-            receivers.computeIfAbsent(message, key -> new ArrayList<>()).add(name);
-          }
-          peer.toAsk = false;
-        });
+    peers.forEach((name, peer) -> {
+      var member = peer.member;
+      if (member == null) {
+        return;
+      }
+      boolean asks = peer.toAsk && (peer.inTouch || isCandidate(member, applications));
+      boolean sibling = peer.said != null && peer.said.application().equals(own.application());
+      var content = sibling ? own : brief;
+      if (asks || (peer.inTouch && !content.equals(peer.told))) {
+        peer.awaited |= asks && peer.said == null;
+        peer.told = content;
+        var message = new Message(content, asks ? Announcement.ASK : Announcement.TELL);
+        receivers.computeIfAbsent(message, key -> new ArrayList<>()).add(name);
+      }
+      peer.toAsk = false;
+    });
     receivers.forEach((message, names) -> send(names, message.content, message.type));
     audience = members(peer -> peer.inTouch || peer.awaited).stream().map(Node::name).toList();
   }
@@ -243,17 +242,16 @@ final class Announcements {
    */
   Map<ShardAssignment, Set<String>> dissenting(String application, ShardAssignment own) {
     var dissent = new HashMap<ShardAssignment, Set<String>>();
-    peers.forEach(
-        (name, peer) -> {
-          var said = peer.member == null ? null : peer.said;
-          if (said != null
-              && said.ready()
-              && said.application().equals(application)
-              && !said.roster().equals(own)
-              && !said.roster().equals(ShardAssignment.EMPTY)) {
-            dissent.computeIfAbsent(said.roster(), key -> new HashSet<>()).add(name);
-          }
-        });
+    peers.forEach((name, peer) -> {
+      var said = peer.member == null ? null : peer.said;
+      if (said != null
+          && said.ready()
+          && said.application().equals(application)
+          && !said.roster().equals(own)
+          && !said.roster().equals(ShardAssignment.EMPTY)) {
+        dissent.computeIfAbsent(said.roster(), key -> new HashSet<>()).add(name);
+      }
+    });
     return dissent;
   }
 
@@ -263,13 +261,12 @@ final class Announcements {
    */
   Map<String, List<ShardSet>> shardsOfReady(String application) {
     var shards = new TreeMap<String, List<ShardSet>>();
-    peers.forEach(
-        (name, peer) -> {
-          var said = peer.member == null ? null : peer.said;
-          if (said != null && said.ready() && said.application().equals(application)) {
-            shards.put(name, said.shards());
-          }
-        });
+    peers.forEach((name, peer) -> {
+      var said = peer.member == null ? null : peer.said;
+      if (said != null && said.ready() && said.application().equals(application)) {
+        shards.put(name, said.shards());
+      }
+    });
     return shards;
   }
 

@@ -62,12 +62,11 @@ final class Applications {
     }
     var created = new ApplicationOwners(channel, set -> Set.of(), () -> {}, () -> {});
     found = all.putIfAbsent(name, created);
-    channel.execute(
-        () -> {
-          followed.add(name);
-          peers.askAll();
-          refresh.run();
-        });
+    channel.execute(() -> {
+      followed.add(name);
+      peers.askAll();
+      refresh.run();
+    });
     return found == null ? created : found;
   }
 

@@ -169,12 +169,11 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
       notifier.deliverNow();
     }
     long after = value ? withdrawals.get() : withdrawals.incrementAndGet();
-    channel.execute(
-        () -> {
-          ready = value;
-          readyAfter = after;
-          refresh();
-        });
+    channel.execute(() -> {
+      ready = value;
+      readyAfter = after;
+      refresh();
+    });
   }
 
   void close() {

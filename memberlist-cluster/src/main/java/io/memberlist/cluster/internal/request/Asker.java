@@ -99,20 +99,19 @@ final class Asker {
       request.result.completeExceptionally(e); // Ends any span that tracing.asking() began.
       throw e;
     }
-    known.thenRun(
-        () -> {
-          var owner = owners.ownerOf(key).map(Node::name).orElse(null);
-          if (owner == null) {
-            end(request, new Missing<>(UNKNOWN, Missing.Cause.NO_OWNER));
-          } else if (request.address(owner)) {
-            try {
-              send(request, body, timeout.minusNanos(channel.nanoTime() - start));
-            } catch (IllegalArgumentException e) {
-              // The request is larger than the node's buffer for outgoing messages.
-              end(request, new Failure<>(owner, Failure.Cause.BAD_REQUEST, e.toString()));
-            }
-          }
-        });
+    known.thenRun(() -> {
+      var owner = owners.ownerOf(key).map(Node::name).orElse(null);
+      if (owner == null) {
+        end(request, new Missing<>(UNKNOWN, Missing.Cause.NO_OWNER));
+      } else if (request.address(owner)) {
+        try {
+          send(request, body, timeout.minusNanos(channel.nanoTime() - start));
+        } catch (IllegalArgumentException e) {
+          // The request is larger than the node's buffer for outgoing messages.
+          end(request, new Failure<>(owner, Failure.Cause.BAD_REQUEST, e.toString()));
+        }
+      }
+    });
     completions.makeRoomUntil(request.result);
     return request.result;
   }

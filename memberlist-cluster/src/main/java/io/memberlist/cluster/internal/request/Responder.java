@@ -203,14 +203,13 @@ final class Responder {
         var timer = channel.schedule(RequestLimits.MAX_TIMEOUT, () -> release(call));
         stage.whenComplete((value, e) -> timer.cancel());
       }
-      stage.whenComplete(
-          (value, e) -> {
-            if (e == null) {
-              answer(handler.type, call, value);
-            } else {
-              failed(call, Cause.HANDLER_FAILED, e);
-            }
-          });
+      stage.whenComplete((value, e) -> {
+        if (e == null) {
+          answer(handler.type, call, value);
+        } else {
+          failed(call, Cause.HANDLER_FAILED, e);
+        }
+      });
     } catch (Exception | Error e) {
       failed(call, Cause.HANDLER_FAILED, e);
     }

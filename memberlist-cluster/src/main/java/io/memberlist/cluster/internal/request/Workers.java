@@ -158,19 +158,18 @@ final class Workers {
 
   private void start(Runnable task, Turn turn) {
     var worker = takeWorker();
-    worker.execute(
-        () -> {
-          // Restore the previous value afterwards, because tasks can nest: in a simulated cluster,
-          // a task that waits runs other tasks on its own thread.
-          var outer = current.get();
-          current.set(turn);
-          try {
-            task.run();
-          } finally {
-            current.set(outer);
-            change(turn, () -> end(turn, worker));
-          }
-        });
+    worker.execute(() -> {
+      // Restore the previous value afterwards, because tasks can nest: in a simulated cluster,
+      // a task that waits runs other tasks on its own thread.
+      var outer = current.get();
+      current.set(turn);
+      try {
+        task.run();
+      } finally {
+        current.set(outer);
+        change(turn, () -> end(turn, worker));
+      }
+    });
   }
 
   private void end(Turn turn, Channel worker) {

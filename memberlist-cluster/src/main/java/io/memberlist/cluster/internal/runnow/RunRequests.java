@@ -174,14 +174,13 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
     if (instance.equals(node.config().name())) {
       var unused =
           runHere(call.job)
-              .whenComplete(
-                  (run, failure) -> {
-                    if (failure == null) {
-                      call.result.complete(run);
-                    } else {
-                      fail(call, reasonOf(failure), instance);
-                    }
-                  });
+              .whenComplete((run, failure) -> {
+                if (failure == null) {
+                  call.result.complete(run);
+                } else {
+                  fail(call, reasonOf(failure), instance);
+                }
+              });
       return;
     }
     call.instance = instance;
@@ -232,16 +231,15 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
     long id = request.id();
     var answered =
         runHere(request.text())
-            .handle(
-                (run, failure) ->
-                    failure != null
-                        ? new RunMessage(RunMessage.REFUSED, id, reasonOf(failure).name())
-                        : new RunMessage(
-                            RunMessage.ENDED,
-                            id,
-                            Objects.requireNonNullElse(run.exceptionType(), ""),
-                            run.started().toEpochMilli(),
-                            run.duration().toNanos()))
+            .handle((run, failure) ->
+                failure != null
+                    ? new RunMessage(RunMessage.REFUSED, id, reasonOf(failure).name())
+                    : new RunMessage(
+                        RunMessage.ENDED,
+                        id,
+                        Objects.requireNonNullElse(run.exceptionType(), ""),
+                        run.started().toEpochMilli(),
+                        run.duration().toNanos()))
             .thenAccept(message -> tell(caller, message));
     sendHeartbeats(caller, id, answered);
   }

@@ -118,9 +118,8 @@ final class Heartbeat {
   void forgetFormerMembers() {
     answers.keySet().removeIf(name -> !isMember(name));
     mute.entrySet()
-        .removeIf(
-            each ->
-                node.node(each.getKey()).filter(m -> m.incarnation() == each.getValue()).isEmpty());
+        .removeIf(each ->
+            node.node(each.getKey()).filter(m -> m.incarnation() == each.getValue()).isEmpty());
   }
 
   /**
@@ -149,9 +148,8 @@ final class Heartbeat {
   long countPresent(long since) {
     return 1
         + instances().stream()
-            .filter(
-                name ->
-                    mute.containsKey(name) ? is(name, NodeState.ALIVE) : hasConfirmed(name, since))
+            .filter(name ->
+                mute.containsKey(name) ? is(name, NodeState.ALIVE) : hasConfirmed(name, since))
             .count();
   }
 

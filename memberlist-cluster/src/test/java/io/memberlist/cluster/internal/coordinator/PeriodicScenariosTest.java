@@ -28,11 +28,10 @@ class PeriodicScenariosTest extends Scene {
         turn -> {
           var start = cluster.now();
           ran.add(app.node.name() + " " + start.toSeconds());
-          ends.add(
-              () -> {
-                app.coordinator.ran(JOB, cluster.now().minus(start), null);
-                turn.close();
-              });
+          ends.add(() -> {
+            app.coordinator.ran(JOB, cluster.now().minus(start), null);
+            turn.close();
+          });
         };
     app.coordinator.election().periodic(JOB, period, run).ifPresent(run);
   }

@@ -327,12 +327,11 @@ abstract class Scene {
   List<String> skips() {
     return log.list.stream()
         .filter(line -> line.getMessage().startsWith("Skipped {}, due at"))
-        .map(
-            line -> {
-              var values = line.getArgumentArray();
-              long second = ((Instant) values[1]).getEpochSecond();
-              return line.getLevel() + " " + second + ": " + values[2];
-            })
+        .map(line -> {
+          var values = line.getArgumentArray();
+          long second = ((Instant) values[1]).getEpochSecond();
+          return line.getLevel() + " " + second + ": " + values[2];
+        })
         .toList();
   }
 

@@ -190,12 +190,11 @@ class EvictionCostTest {
 
     void change(VirtualNode writer) {
       var row = Integer.toString(++rows);
-      processes.forEach(
-          (node, process) -> {
-            if (node.running()) {
-              process.cached.add(row);
-            }
-          });
+      processes.forEach((node, process) -> {
+        if (node.running()) {
+          process.cached.add(row);
+        }
+      });
       processes.get(writer).change("prices", row);
     }
 

@@ -153,9 +153,8 @@ class OrderTest {
     cluster.advance(ofSeconds(1));
 
     assertThat(b.heard).hasSize(20).isSorted();
-    b.heardAt.forEach(
-        (event, at) ->
-            assertThat(at.minus(sentAt.get(event))).isBetween(ofSeconds(1), ofMillis(1050)));
+    b.heardAt.forEach((event, at) ->
+        assertThat(at.minus(sentAt.get(event))).isBetween(ofSeconds(1), ofMillis(1050)));
     assertThat(b.overtaken).hasSize(20).containsOnly("a");
   }
 

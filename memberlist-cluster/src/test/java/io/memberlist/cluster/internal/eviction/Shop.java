@@ -86,12 +86,11 @@ final class Shop implements AutoCloseable {
   Map<String, Long> stale() {
     var stale = new LinkedHashMap<String, Long>();
     for (var each : running()) {
-      each.prices.forEach(
-          (row, version) -> {
-            if (!version.equals(versions.get(row))) {
-              stale.merge(each.node.name(), 1L, Long::sum);
-            }
-          });
+      each.prices.forEach((row, version) -> {
+        if (!version.equals(versions.get(row))) {
+          stale.merge(each.node.name(), 1L, Long::sum);
+        }
+      });
     }
     return stale;
   }

@@ -116,11 +116,10 @@ class AskingAtStartupTest {
 
   private static void awaitTimeStandingStill(Set<Thread> before) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(Thread.getAllStackTraces().keySet())
-                    .filteredOn(thread -> !before.contains(thread))
-                    .extracting(Thread::getName)
-                    .doesNotContain("memberlist-virtual-time"));
+        .untilAsserted(() ->
+            assertThat(Thread.getAllStackTraces().keySet())
+                .filteredOn(thread -> !before.contains(thread))
+                .extracting(Thread::getName)
+                .doesNotContain("memberlist-virtual-time"));
   }
 }

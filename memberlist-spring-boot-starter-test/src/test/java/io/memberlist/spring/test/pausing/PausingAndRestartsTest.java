@@ -32,14 +32,12 @@ class PausingAndRestartsTest {
   private static void awaitNoticeOfOneRestart(ConfigurableApplicationContext context) {
     await()
         .atMost(ofSeconds(30))
-        .untilAsserted(
-            () -> {
-              assertThat(context.getBean(Listeners.class).missed)
-                  .extracting(ClusterEventsMissedEvent::getCause)
-                  .containsExactly(Gap.Cause.RESTARTED);
-              assertThat(context.getBean(CacheManager.class).getCache("countries").get("NZ"))
-                  .isNull();
-            });
+        .untilAsserted(() -> {
+          assertThat(context.getBean(Listeners.class).missed)
+              .extracting(ClusterEventsMissedEvent::getCause)
+              .containsExactly(Gap.Cause.RESTARTED);
+          assertThat(context.getBean(CacheManager.class).getCache("countries").get("NZ")).isNull();
+        });
   }
 
   @Test

@@ -36,11 +36,10 @@ final class JobOperations {
   Map<String, Object> run(String job, @Nullable Duration timeout) {
     var future =
         coordinator
-            .getIfUnique(
-                () -> {
-                  throw EndpointException.notFound(
-                      "MemberlistCoordinatorAutoConfiguration is excluded.");
-                })
+            .getIfUnique(() -> {
+              throw EndpointException.notFound(
+                  "MemberlistCoordinatorAutoConfiguration is excluded.");
+            })
             .runNow(job);
     var result = new LinkedHashMap<String, Object>();
     result.put("job", job);

@@ -174,9 +174,8 @@ public record MemberlistDescriptor(
                 publishers.stream().flatMap(each -> each.problems().stream()),
                 featureProblems.stream())
             .flatMap(each -> each)
-            .map(
-                each ->
-                    new Trouble(each.code().name(), each.text(), IsoInstants.format(each.since())))
+            .map(each ->
+                new Trouble(each.code().name(), each.text(), IsoInstants.format(each.since())))
             .toList();
     boolean running = memberlist.status() != Memberlist.Status.STOPPED && !members.isEmpty();
     return new MemberlistDescriptor(

@@ -191,16 +191,15 @@ public class MemberlistEndpoint {
     return all.stream()
         .filter(state -> state.name().equalsIgnoreCase(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                EndpointException.badRequest(
-                    "'%s' is not a valid state; expected one of: %s."
-                        .formatted(
-                            name,
-                            all.stream()
-                                .map(state -> state.name().toLowerCase(Locale.ROOT))
-                                .collect(Collectors.joining(", "))),
-                    "state"));
+        .orElseThrow(() ->
+            EndpointException.badRequest(
+                "'%s' is not a valid state; expected one of: %s."
+                    .formatted(
+                        name,
+                        all.stream()
+                            .map(state -> state.name().toLowerCase(Locale.ROOT))
+                            .collect(Collectors.joining(", "))),
+                "state"));
   }
 
   /** Joins path segments, because a name may contain slashes. */

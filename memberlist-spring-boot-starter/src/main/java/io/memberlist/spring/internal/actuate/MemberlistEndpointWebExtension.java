@@ -140,13 +140,12 @@ public class MemberlistEndpointWebExtension {
 
   /** Calls {@link MemberlistEndpoint#section}. Status codes: 200, 400, 404, 503, 504. */
   public WebEndpointResponse<Object> section(String section, @Nullable String state) {
-    return respond(
-        () -> {
-          if (section.equals("prometheus")) {
-            PrometheusTargets.requireComplete(memberlist, board, seeds);
-          }
-          return delegate.section(section, state);
-        });
+    return respond(() -> {
+      if (section.equals("prometheus")) {
+        PrometheusTargets.requireComplete(memberlist, board, seeds);
+      }
+      return delegate.section(section, state);
+    });
   }
 
   /** Calls {@link MemberlistEndpoint#entry}. Status codes: 200, 404. */

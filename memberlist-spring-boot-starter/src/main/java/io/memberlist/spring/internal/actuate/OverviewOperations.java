@@ -55,10 +55,9 @@ final class OverviewOperations {
   }
 
   private Overview view() {
-    return overview.getIfUnique(
-        () -> {
-          throw EndpointException.notFound("MemberlistOverviewAutoConfiguration is excluded.");
-        });
+    return overview.getIfUnique(() -> {
+      throw EndpointException.notFound("MemberlistOverviewAutoConfiguration is excluded.");
+    });
   }
 
   private <T> T await(Function<Overview, CompletableFuture<T>> question) {

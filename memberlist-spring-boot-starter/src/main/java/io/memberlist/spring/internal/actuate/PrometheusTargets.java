@@ -86,12 +86,11 @@ final class PrometheusTargets {
   private static Map<String, String> labels(Node node) {
     var tags = node.tags();
     var labels = new TreeMap<String, String>();
-    tags.forEach(
-        (name, value) -> {
-          if (!name.startsWith(NodeTags.RESERVED)) {
-            labels.put(META + "tag_" + name.replaceAll("[^a-zA-Z0-9_]", "_"), value);
-          }
-        });
+    tags.forEach((name, value) -> {
+      if (!name.startsWith(NodeTags.RESERVED)) {
+        labels.put(META + "tag_" + name.replaceAll("[^a-zA-Z0-9_]", "_"), value);
+      }
+    });
     var secure = "1".equals(tags.get(ServiceTags.SECURE)) ? "https" : "http";
     var scheme = tags.getOrDefault(ServiceTags.MANAGEMENT_SCHEME, secure);
     var path = tags.getOrDefault(ServiceTags.MANAGEMENT_PATH, "/actuator");

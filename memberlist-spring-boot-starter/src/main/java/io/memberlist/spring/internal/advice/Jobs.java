@@ -137,10 +137,9 @@ final class Jobs {
     var configurers = own.present(SchedulingConfigurer.class.getName(), STOMP_CONFIGURER);
     return own.stream()
         .filter(bean -> configurers.stream().noneMatch(type -> type.isAssignableFrom(bean.type())))
-        .filter(
-            bean ->
-                Stream.of(TaskScheduler.class, ScheduledExecutorService.class, Timer.class)
-                    .anyMatch(scheduler -> own.uses(bean, scheduler)))
+        .filter(bean ->
+            Stream.of(TaskScheduler.class, ScheduledExecutorService.class, Timer.class)
+                .anyMatch(scheduler -> own.uses(bean, scheduler)))
         .map(Bean::className)
         .collect(toCollection(TreeSet::new));
   }

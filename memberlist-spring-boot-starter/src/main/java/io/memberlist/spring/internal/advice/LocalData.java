@@ -54,11 +54,10 @@ final class LocalData {
           .forEach(names::add);
       own.stream()
           .filter(bean -> !CacheManager.class.isAssignableFrom(bean.type()))
-          .forEach(
-              bean ->
-                  bean.fields().stream()
-                      .filter(field -> type.isAssignableFrom(field.getType()))
-                      .forEach(field -> names.add(bean.className() + "." + field.getName())));
+          .forEach(bean ->
+              bean.fields().stream()
+                  .filter(field -> type.isAssignableFrom(field.getType()))
+                  .forEach(field -> names.add(bean.className() + "." + field.getName())));
     }
     own.stream()
         .filter(bean -> isLocalManager(bean.type(), own))

@@ -29,13 +29,12 @@ final class FrozenSettingsAotProcessor implements BeanFactoryInitializationAotPr
                   method -> {
                     method.addModifiers(Modifier.PRIVATE);
                     method.addParameter(ConfigurableEnvironment.class, "environment");
-                    settings.forEach(
-                        (name, byDefault) ->
-                            method.addStatement(
-                                "$T.check(environment, $S, $S)",
-                                FrozenSettings.class,
-                                name,
-                                FrozenSettings.value(environment, name, byDefault)));
+                    settings.forEach((name, byDefault) ->
+                        method.addStatement(
+                            "$T.check(environment, $S, $S)",
+                            FrozenSettings.class,
+                            name,
+                            FrozenSettings.value(environment, name, byDefault)));
                   });
       code.addInitializer(check.toMethodReference());
     };

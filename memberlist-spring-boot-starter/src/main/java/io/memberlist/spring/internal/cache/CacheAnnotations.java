@@ -140,15 +140,12 @@ final class CacheAnnotations {
       caches.addLoaded(CacheNames.loaded(operations.source, all));
     }
     var named = new ConcurrentHashMap<String, CacheResolver>();
-    aspect.setCacheResolver(
-        context -> {
-          var manager = operations.hiddenManagers.get(context.getOperation());
-          var resolver =
-              manager == null
-                  ? usual
-                  : named.computeIfAbsent(manager, name -> resolverOf(name, beans));
-          return resolver.resolveCaches(context);
-        });
+    aspect.setCacheResolver(context -> {
+      var manager = operations.hiddenManagers.get(context.getOperation());
+      var resolver =
+          manager == null ? usual : named.computeIfAbsent(manager, name -> resolverOf(name, beans));
+      return resolver.resolveCaches(context);
+    });
     aspect.setCacheOperationSource(operations);
     aspect.setBeanFactory(new NamedResolvers(beans));
     // Clear the aspect's metadata cache, which holds the previous resolver for annotated methods
@@ -264,9 +261,8 @@ final class CacheAnnotations {
       return operations == null || !anyNamesManager(operations)
           ? operations
           : operations.stream()
-              .map(
-                  each ->
-                      namesManager(each) ? copies.computeIfAbsent(each, this::hideManager) : each)
+              .map(each ->
+                  namesManager(each) ? copies.computeIfAbsent(each, this::hideManager) : each)
               .toList();
     }
 

@@ -154,12 +154,11 @@ final class CacheCalls implements Proxies.CacheAdvice {
   private CompletableFuture<?> watch(Object key, CompletableFuture<?> read) {
     return Stores.isMapOrCaffeine(store)
         ? read
-        : read.whenComplete(
-            (found, failure) -> {
-              if (found == null && failure == null) {
-                missed(key);
-              }
-            });
+        : read.whenComplete((found, failure) -> {
+          if (found == null && failure == null) {
+            missed(key);
+          }
+        });
   }
 
   private void missed(Object key) {

@@ -116,10 +116,8 @@ final class CacheManagers {
     // the same name and class also matches.
     return !ofSharedStores.isEmpty()
         && cachesNamed(cache.getName(), ofSharedStores).stream()
-            .anyMatch(
-                each ->
-                    each == cache
-                        || (each.getClass() == cache.getClass() && !Stores.isLocal(each)));
+            .anyMatch(each ->
+                each == cache || (each.getClass() == cache.getClass() && !Stores.isLocal(each)));
   }
 
   /**

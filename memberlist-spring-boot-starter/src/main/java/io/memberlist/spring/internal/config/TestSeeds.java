@@ -50,10 +50,8 @@ public final class TestSeeds {
     // The details of a container that the test has started tell their origin.
     var kept =
         all.stream()
-            .filter(
-                each ->
-                    each instanceof OriginProvider
-                        || counts(MemberlistConnectionDetails.class, each))
+            .filter(each ->
+                each instanceof OriginProvider || counts(MemberlistConnectionDetails.class, each))
             .toList();
     if (kept.size() == all.size()) {
       return chosen;

@@ -32,9 +32,8 @@ final class PropertyOrigins {
   /** Returns one line for each of the properties that is set. */
   String lines(String... properties) {
     return Arrays.stream(properties)
-        .flatMap(
-            property ->
-                of(property).stream().map(o -> "%n'%s' is set in %s.".formatted(property, o)))
+        .flatMap(property ->
+            of(property).stream().map(o -> "%n'%s' is set in %s.".formatted(property, o)))
         .collect(Collectors.joining());
   }
 

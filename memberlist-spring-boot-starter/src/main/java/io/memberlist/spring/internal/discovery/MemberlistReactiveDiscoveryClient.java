@@ -43,11 +43,10 @@ public final class MemberlistReactiveDiscoveryClient
   /** Fails if the node is stopped. */
   @Override
   public Mono<Void> reactiveProbe() {
-    return Mono.defer(
-        () ->
-            instances.available()
-                ? Mono.empty()
-                : Mono.error(new IllegalStateException("the memberlist node is not running")));
+    return Mono.defer(() ->
+        instances.available()
+            ? Mono.empty()
+            : Mono.error(new IllegalStateException("the memberlist node is not running")));
   }
 
   @Override

@@ -81,12 +81,11 @@ public final class MemberlistServiceInstance implements ServiceInstance {
   static Map<String, String> metadata(Map<String, String> tags) {
     var metadata = new TreeMap<>(tags);
     metadata.keySet().removeIf(name -> name.startsWith("boot."));
-    MANAGEMENT_METADATA.forEach(
-        (tag, name) -> {
-          if (tags.containsKey(tag)) {
-            metadata.putIfAbsent(name, tags.get(tag));
-          }
-        });
+    MANAGEMENT_METADATA.forEach((tag, name) -> {
+      if (tags.containsKey(tag)) {
+        metadata.putIfAbsent(name, tags.get(tag));
+      }
+    });
     return Map.copyOf(metadata);
   }
 

@@ -77,14 +77,13 @@ final class MemberlistServiceInstanceListSupplier implements ServiceInstanceList
 
   @Override
   public Flux<List<ServiceInstance>> get() {
-    return Flux.defer(
-        () -> {
-          var offered = offered();
-          if (offered.isEmpty() && others != null) {
-            return others.get().map(MemberlistServiceInstanceListSupplier::withoutMembers);
-          }
-          return Flux.just(offered);
-        });
+    return Flux.defer(() -> {
+      var offered = offered();
+      if (offered.isEmpty() && others != null) {
+        return others.get().map(MemberlistServiceInstanceListSupplier::withoutMembers);
+      }
+      return Flux.just(offered);
+    });
   }
 
   /** Returns the members to call, narrowed by recent failures, zone and round-trip time. */
@@ -132,10 +131,9 @@ final class MemberlistServiceInstanceListSupplier implements ServiceInstanceList
   static <T extends ServiceInstance> List<T> inZone(List<T> all, String zone) {
     var near =
         all.stream()
-            .filter(
-                instance ->
-                    instance.getMetadata() != null
-                        && zone.equalsIgnoreCase(instance.getMetadata().get(ServiceTags.ZONE)))
+            .filter(instance ->
+                instance.getMetadata() != null
+                    && zone.equalsIgnoreCase(instance.getMetadata().get(ServiceTags.ZONE)))
             .toList();
     return near.isEmpty() ? all : near;
   }
@@ -157,11 +155,10 @@ final class MemberlistServiceInstanceListSupplier implements ServiceInstanceList
     return limit.isEmpty()
         ? all
         : all.stream()
-            .filter(
-                instance -> {
-                  var distance = distance(instance, local);
-                  return distance != null && distance.compareTo(limit.get()) <= 0;
-                })
+            .filter(instance -> {
+              var distance = distance(instance, local);
+              return distance != null && distance.compareTo(limit.get()) <= 0;
+            })
             .toList();
   }
 

@@ -44,11 +44,10 @@ final class MissingLoadBalancer implements InitializingBean {
     private static boolean hasClient(ConfigurableListableBeanFactory beans) {
       return Arrays.stream(beans.getBeanDefinitionNames())
           .map(beans::getBeanDefinition)
-          .map(
-              bean ->
-                  bean instanceof AnnotatedBeanDefinition annotated
-                      ? annotated.getFactoryMethodMetadata()
-                      : null)
+          .map(bean ->
+              bean instanceof AnnotatedBeanDefinition annotated
+                  ? annotated.getFactoryMethodMetadata()
+                  : null)
           .anyMatch(method -> method != null && method.isAnnotated(LoadBalanced.class.getName()));
     }
 

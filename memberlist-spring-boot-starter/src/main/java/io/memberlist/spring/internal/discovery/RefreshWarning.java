@@ -57,13 +57,12 @@ final class RefreshWarning
     var again = bind();
     var keys = new TreeSet<String>();
     var settings = new TreeSet<String>();
-    now.forEach(
-        (name, value) -> {
-          boolean changed = !value.equals(previous.get(name)) && value.equals(again.get(name));
-          if (changed && !value.equals(atStartup.get(name)) && !isInUse(name, value)) {
-            (KEYS.contains(name) ? keys : settings).add(PropertyNames.of(name));
-          }
-        });
+    now.forEach((name, value) -> {
+      boolean changed = !value.equals(previous.get(name)) && value.equals(again.get(name));
+      if (changed && !value.equals(atStartup.get(name)) && !isInUse(name, value)) {
+        (KEYS.contains(name) ? keys : settings).add(PropertyNames.of(name));
+      }
+    });
     previous = now;
     if (event.getKeys() != null && event.getKeys().contains(KeyringFile.PROPERTY)) {
       keys.add(KeyringFile.PROPERTY); // A bound Resource cannot be compared as text.

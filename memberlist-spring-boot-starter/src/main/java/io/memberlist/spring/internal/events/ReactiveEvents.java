@@ -23,22 +23,17 @@ record ReactiveEvents(ClusterEvents events, String target, @Nullable String memb
 
   @Override
   public Mono<String> publish(Object event) {
-    return Mono.deferContextual(
-        context -> {
-          var parent =
-              context
-                  .getOrEmpty(OBSERVATION)
-                  .filter(Observation.class::isInstance)
-                  .map(Observation.class::cast);
-          var prepared = events.sender().prepare(event, target, member, parent.orElse(null));
-          SubscriberTransactions.afterCommit(
-              context,
-              events.repeats(),
-              prepared.send(),
-              prepared.inDoubt(),
-              prepared.commitFailed());
-          return Mono.just(prepared.id());
-        });
+    return Mono.deferContextual(context -> {
+      var parent =
+          context
+              .getOrEmpty(OBSERVATION)
+              .filter(Observation.class::isInstance)
+              .map(Observation.class::cast);
+      var prepared = events.sender().prepare(event, target, member, parent.orElse(null));
+      SubscriberTransactions.afterCommit(
+          context, events.repeats(), prepared.send(), prepared.inDoubt(), prepared.commitFailed());
+      return Mono.just(prepared.id());
+    });
   }
 
   @Override

@@ -35,10 +35,9 @@ final class TargetApplication {
     this.channel = channel;
     this.losses = losses;
     this.audience =
-        channel.to(
-            each ->
-                !each.name().equals(node.config().name())
-                    && ApplicationInstances.mayRun(application, each));
+        channel.to(each ->
+            !each.name().equals(node.config().name())
+                && ApplicationInstances.mayRun(application, each));
   }
 
   /**

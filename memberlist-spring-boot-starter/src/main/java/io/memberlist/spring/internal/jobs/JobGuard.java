@@ -203,10 +203,8 @@ final class JobGuard implements MethodInterceptor {
         why instanceof Granted granted
             ? Optional.of(granted.run)
             : runner.get().flatMap(jobs -> ask(jobs, invocation, why, late));
-    run.ifPresent(
-        each ->
-            each.detached =
-                caller.thread != Thread.currentThread() || JobShapes.isReactive(method));
+    run.ifPresent(each ->
+        each.detached = caller.thread != Thread.currentThread() || JobShapes.isReactive(method));
     return run;
   }
 

@@ -139,11 +139,10 @@ final class JobTimes {
   private Optional<Instant> owed(Job.@Nullable Run last) {
     var periodic =
         Optional.ofNullable(kept)
-            .map(
-                call ->
-                    last == null
-                        ? call.since
-                        : latest(call.since, after(call.period, last.started(), end(last))));
+            .map(call ->
+                last == null
+                    ? call.since
+                    : latest(call.since, after(call.period, last.started(), end(last))));
     return earliest(unserved(last), periodic);
   }
 

@@ -107,14 +107,13 @@ final class ManualRuns implements SmartLifecycle {
       var unused =
           requests
               .pause()
-              .thenAccept(
-                  nodeRuns -> {
-                    if (nodeRuns) {
-                      onNewThread(completion);
-                    } else {
-                      completion.run();
-                    }
-                  });
+              .thenAccept(nodeRuns -> {
+                if (nodeRuns) {
+                  onNewThread(completion);
+                } else {
+                  completion.run();
+                }
+              });
     }
   }
 

@@ -35,12 +35,11 @@ final class ReactiveJobs {
   static Object guard(ProxyMethodInvocation invocation, JobGuard guard) {
     var method = invocation.getMethod();
     var guarded =
-        Flux.defer(
-            () ->
-                guard
-                    .ask(invocation, late -> runLate(invocation, late))
-                    .map(granted -> run(invocation, granted))
-                    .orElseGet(Flux::empty));
+        Flux.defer(() ->
+            guard
+                .ask(invocation, late -> runLate(invocation, late))
+                .map(granted -> run(invocation, granted))
+                .orElseGet(Flux::empty));
     if (KotlinDetector.isSuspendingFunction(method)) {
       // Spring's proxy turns this publisher into the result of the suspending function.
       var result = new MethodParameter(method, -1).getParameterType();

@@ -160,11 +160,10 @@ final class Schedule {
         zone.isBlank() ? ZoneId.systemDefault() : StringUtils.parseTimeZoneString(zone).toZoneId();
     add(
         ("cron " + cron + " " + zone).strip(),
-        Part.cron(
-            end -> {
-              var next = expression.next(end.atZone(id));
-              return next == null ? null : next.toInstant();
-            }));
+        Part.cron(end -> {
+          var next = expression.next(end.atZone(id));
+          return next == null ? null : next.toInstant();
+        }));
   }
 
   private static @Nullable Duration duration(long number, String text, ChronoUnit unit) {
@@ -233,11 +232,10 @@ final class Schedule {
   Optional<Instant> first(Instant begin) {
     return earliest(
         parts()
-            .map(
-                part ->
-                    part.isCron
-                        ? part.next.apply(begin, begin)
-                        : Objects.requireNonNullElse(part.first, begin.plus(initialDelay))));
+            .map(part ->
+                part.isCron
+                    ? part.next.apply(begin, begin)
+                    : Objects.requireNonNullElse(part.first, begin.plus(initialDelay))));
   }
 
   /** Returns the due time that follows a run. */

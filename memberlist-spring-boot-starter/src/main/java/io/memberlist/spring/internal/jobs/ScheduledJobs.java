@@ -142,12 +142,11 @@ final class ScheduledJobs {
     proxies.remove(target);
     unscheduled.removeIf(job -> job.target == target);
     cancelled.removeIf(job -> job.target == target);
-    jobs.forEach(
-        (name, job) -> {
-          if (job.target == target && jobs.remove(name, job) && runner != null) {
-            runner.remove(name);
-          }
-        });
+    jobs.forEach((name, job) -> {
+      if (job.target == target && jobs.remove(name, job) && runner != null) {
+        runner.remove(name);
+      }
+    });
   }
 
   /** Registers the current and future jobs with the runner's election. */

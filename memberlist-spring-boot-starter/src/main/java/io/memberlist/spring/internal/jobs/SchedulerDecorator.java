@@ -49,17 +49,16 @@ final class SchedulerDecorator implements TaskDecorator {
     var given = new AtomicReference<TaskDecorator>(task -> task);
     beans
         .getBeanProvider(ThreadPoolTaskSchedulerBuilder.class)
-        .ifUnique(
-            builder ->
-                builder.configure(
-                    new ThreadPoolTaskScheduler() {
-                      private static final long serialVersionUID = 1L;
+        .ifUnique(builder ->
+            builder.configure(
+                new ThreadPoolTaskScheduler() {
+                  private static final long serialVersionUID = 1L;
 
-                      @Override
-                      public void setTaskDecorator(TaskDecorator decorator) {
-                        given.set(decorator);
-                      }
-                    }));
+                  @Override
+                  public void setTaskDecorator(TaskDecorator decorator) {
+                    given.set(decorator);
+                  }
+                }));
     return Objects.requireNonNull(given.get());
   }
 }

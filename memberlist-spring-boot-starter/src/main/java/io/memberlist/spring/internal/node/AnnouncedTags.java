@@ -160,12 +160,11 @@ public final class AnnouncedTags {
     tags.keySet().forEach(AnnouncedTags::requireNotReserved);
     var before = application();
     application.keySet().removeIf(name -> configured.containsKey(name) && !tags.containsKey(name));
-    tags.forEach(
-        (name, value) -> {
-          if (!value.equals(configured.get(name))) {
-            application.put(name, value);
-          }
-        });
+    tags.forEach((name, value) -> {
+      if (!value.equals(configured.get(name))) {
+        application.put(name, value);
+      }
+    });
     try {
       requireRoom();
     } catch (NodeMetadataException e) {

@@ -78,10 +78,8 @@ final class KeepAlive implements AutoCloseable {
 
   private static boolean isTest() {
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames.anyMatch(
-                    frame -> frame.getClassName().startsWith("org.springframework.test.")));
+        .walk(frames ->
+            frames.anyMatch(frame -> frame.getClassName().startsWith("org.springframework.test.")));
   }
 
   private void awaitClose() {

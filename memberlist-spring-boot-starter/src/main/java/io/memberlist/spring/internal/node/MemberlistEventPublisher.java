@@ -295,11 +295,10 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
   private void forgetUnknownNodes(Memberlist source) {
     lastPublished
         .values()
-        .removeIf(
-            last ->
-                !isMember(last.node)
-                    && !last.node.name().equals(source.config().name())
-                    && source.node(last.node.name()).isEmpty());
+        .removeIf(last ->
+            !isMember(last.node)
+                && !last.node.name().equals(source.config().name())
+                && source.node(last.node.name()).isEmpty());
   }
 
   /** Delivers queued events for up to 2 seconds and drops the rest. */

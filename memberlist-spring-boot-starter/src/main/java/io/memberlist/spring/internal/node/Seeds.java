@@ -99,10 +99,9 @@ public final class Seeds {
     }
     return firstBeyondLoopback(configured())
         .map(seed -> "'memberlist.join.seeds' has " + seed)
-        .or(
-            () ->
-                firstBeyondLoopback(formerMembers())
-                    .map(member -> "the file in 'memberlist.rejoin.peers-file' lists " + member));
+        .or(() ->
+            firstBeyondLoopback(formerMembers())
+                .map(member -> "the file in 'memberlist.rejoin.peers-file' lists " + member));
   }
 
   private static Optional<String> firstBeyondLoopback(List<String> seeds) {

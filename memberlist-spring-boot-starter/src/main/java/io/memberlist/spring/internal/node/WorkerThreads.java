@@ -25,12 +25,11 @@ public final class WorkerThreads {
       return clean.named(name);
     }
     var virtual = new VirtualThreadTaskExecutor(name).getVirtualThreadFactory();
-    return clean.isolate(
-        task -> {
-          var thread = virtual.newThread(task);
-          thread.setName(name);
-          return thread;
-        });
+    return clean.isolate(task -> {
+      var thread = virtual.newThread(task);
+      thread.setName(name);
+      return thread;
+    });
   }
 
   /** Returns whether the application has enabled virtual threads, and its Java has them. */

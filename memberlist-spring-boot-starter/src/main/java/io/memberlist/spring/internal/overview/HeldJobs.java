@@ -35,14 +35,13 @@ final class HeldJobs {
     byInstance.keySet().removeIf(name -> !replies.containsKey(name) && !failed.containsKey(name));
     var unreported = new ArrayList<JobStatus>();
     failed.forEach((name, since) -> jobsOf(name).forEach(job -> unreported.add(left(job, since))));
-    replies.forEach(
-        (name, reply) -> {
-          if (reply.report() == null) {
-            jobsOf(name).forEach(unreported::add);
-          } else {
-            byInstance.put(name, held(name, reply.report()));
-          }
-        });
+    replies.forEach((name, reply) -> {
+      if (reply.report() == null) {
+        jobsOf(name).forEach(unreported::add);
+      } else {
+        byInstance.put(name, held(name, reply.report()));
+      }
+    });
     return unreported;
   }
 

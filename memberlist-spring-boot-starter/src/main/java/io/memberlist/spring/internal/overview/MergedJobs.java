@@ -37,13 +37,12 @@ final class MergedJobs {
    */
   static List<JobStatus> of(Map<String, InstanceReport> reports, List<JobStatus> remembered) {
     var accounts = new TreeMap<String, List<JobStatus>>();
-    reports.forEach(
-        (instance, report) -> {
-          for (var job : report.jobs()) {
-            var known = accounts.computeIfAbsent(job.name(), unused -> new ArrayList<>());
-            known.add(instance.equals(job.instance()) ? 0 : known.size(), job);
-          }
-        });
+    reports.forEach((instance, report) -> {
+      for (var job : report.jobs()) {
+        var known = accounts.computeIfAbsent(job.name(), unused -> new ArrayList<>());
+        known.add(instance.equals(job.instance()) ? 0 : known.size(), job);
+      }
+    });
     remembered.forEach(job -> accounts.putIfAbsent(job.name(), List.of(job)));
     return accounts.values().stream().map(MergedJobs::merge).toList();
   }

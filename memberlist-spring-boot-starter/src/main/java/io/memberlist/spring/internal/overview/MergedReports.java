@@ -45,12 +45,11 @@ final class MergedReports {
     this.isInstance = isInstance;
     // A member may have failed while it was being queried. Do not also report it as silent.
     failures.forEach(failure -> this.replies.remove(failure.member().name()));
-    this.replies.forEach(
-        (name, reply) -> {
-          if (reply.report() != null) {
-            reports.put(name, reply.report());
-          }
-        });
+    this.replies.forEach((name, reply) -> {
+      if (reply.report() != null) {
+        reports.put(name, reply.report());
+      }
+    });
     jobs = MergedJobs.of(reports, remembered);
   }
 
@@ -73,12 +72,11 @@ final class MergedReports {
   List<Map<String, Object>> replaced() {
     return failures.stream()
         .filter(failure -> failure.replacedBy() != null)
-        .map(
-            failure ->
-                Fields.of("name", failure.member().name())
-                    .and("failed", failure.member().stateChange())
-                    .and("replacedBy", failure.replacedBy())
-                    .toMap())
+        .map(failure ->
+            Fields.of("name", failure.member().name())
+                .and("failed", failure.member().stateChange())
+                .and("replacedBy", failure.replacedBy())
+                .toMap())
         .toList();
   }
 
@@ -132,13 +130,12 @@ final class MergedReports {
 
   List<Map<String, Object>> caches() {
     var clears = new TreeMap<String, List<Clear>>();
-    reports.forEach(
-        (name, report) -> {
-          for (var cache : report.caches()) {
-            var known = clears.computeIfAbsent(cache.name(), unused -> new ArrayList<>());
-            cache.clears().forEach(clear -> known.add(new Clear(name, clear)));
-          }
-        });
+    reports.forEach((name, report) -> {
+      for (var cache : report.caches()) {
+        var known = clears.computeIfAbsent(cache.name(), unused -> new ArrayList<>());
+        cache.clears().forEach(clear -> known.add(new Clear(name, clear)));
+      }
+    });
     return clears.entrySet().stream()
         .map(
             each -> Fields.of("name", each.getKey()).and("clears", latest(each.getValue())).toMap())
@@ -149,13 +146,12 @@ final class MergedReports {
     return clears.stream()
         .sorted(Comparator.comparing(each -> each.clear().time(), Comparator.reverseOrder()))
         .limit(CLEARS_PER_CACHE)
-        .map(
-            each ->
-                Fields.of("instance", each.instance())
-                    .and("time", each.clear().time())
-                    .and("cause", each.clear().cause())
-                    .and("reason", each.clear().reason())
-                    .toMap())
+        .map(each ->
+            Fields.of("instance", each.instance())
+                .and("time", each.clear().time())
+                .and("cause", each.clear().cause())
+                .and("reason", each.clear().reason())
+                .toMap())
         .toList();
   }
 
@@ -166,13 +162,12 @@ final class MergedReports {
     var differing = new ArrayList<Map<String, Object>>();
     for (var name : names) {
       var values = new LinkedHashMap<Optional<String>, List<String>>();
-      reports.forEach(
-          (instance, report) -> {
-            var value = Optional.ofNullable(report.settings().get(name));
-            if (value.isPresent() || !report.truncated()) {
-              values.computeIfAbsent(value, unused -> new ArrayList<>()).add(instance);
-            }
-          });
+      reports.forEach((instance, report) -> {
+        var value = Optional.ofNullable(report.settings().get(name));
+        if (value.isPresent() || !report.truncated()) {
+          values.computeIfAbsent(value, unused -> new ArrayList<>()).add(instance);
+        }
+      });
       if (values.size() > 1) {
         differing.add(Fields.of("name", name).and("values", values(values)).toMap());
       }
@@ -183,9 +178,8 @@ final class MergedReports {
   private static List<Map<String, Object>> values(Map<Optional<String>, List<String>> values) {
     return values.entrySet().stream()
         .sorted(Comparator.comparingInt(each -> -each.getValue().size()))
-        .map(
-            each ->
-                Fields.of("value", each.getKey().orElse(null)).and("instances", each.getValue()))
+        .map(each ->
+            Fields.of("value", each.getKey().orElse(null)).and("instances", each.getValue()))
         .map(Fields::toMap)
         .toList();
   }

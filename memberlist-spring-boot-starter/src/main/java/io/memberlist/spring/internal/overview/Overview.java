@@ -138,14 +138,13 @@ public final class Overview
     // Check the members here too, because membership events may be disabled.
     node.members().forEach(this::adviseIfSecondInstance);
     return advice.items().stream()
-        .map(
-            item ->
-                Fields.of("id", item.id())
-                    .and("text", item.text())
-                    .and("remedy", item.remedy())
-                    .and("property", item.property())
-                    .and("names", item.names())
-                    .toMap())
+        .map(item ->
+            Fields.of("id", item.id())
+                .and("text", item.text())
+                .and("remedy", item.remedy())
+                .and("property", item.property())
+                .and("names", item.names())
+                .toMap())
         .toList();
   }
 
@@ -181,10 +180,9 @@ public final class Overview
   boolean isOtherInstance(Node member) {
     return !member.name().equals(name())
         && node.node(name())
-            .filter(
-                self ->
-                    ApplicationInstances.match(application(), member) == Match.YES
-                        || ApplicationInstances.shareCoordinator(self, member))
+            .filter(self ->
+                ApplicationInstances.match(application(), member) == Match.YES
+                    || ApplicationInstances.shareCoordinator(self, member))
             .isPresent();
   }
 

@@ -88,14 +88,13 @@ final class Survey {
             ? CompletableFuture.completedFuture(Map.<String, Reply>of())
             : channel.ask(others, key);
     var own = Reply.of(local.bytes(key));
-    return asked.thenApply(
-        replies -> {
-          var all = new HashMap<>(replies);
-          all.put(overview.name(), own);
-          var failures = failed.update();
-          var remembered = askOthers ? heldJobs.update(all, failures) : List.<JobStatus>of();
-          return new MergedReports(all, failures, remembered, overview::isOtherInstance);
-        });
+    return asked.thenApply(replies -> {
+      var all = new HashMap<>(replies);
+      all.put(overview.name(), own);
+      var failures = failed.update();
+      var remembered = askOthers ? heldJobs.update(all, failures) : List.<JobStatus>of();
+      return new MergedReports(all, failures, remembered, overview::isOtherInstance);
+    });
   }
 
   /** Returns why the other instances cannot be queried, or null if they can. */

@@ -92,9 +92,8 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
   public ManagedOwnership.Builder builderFor(Memberlist member) {
     return Ownership.builder(member, application)
         .takeoverDelay(takeoverDelay)
-        .candidates(
-            (name, other) ->
-                ApplicationInstances.mayRun(name, other) || isRenamedAlike(name, member, other));
+        .candidates((name, other) ->
+            ApplicationInstances.mayRun(name, other) || isRenamedAlike(name, member, other));
   }
 
   /**

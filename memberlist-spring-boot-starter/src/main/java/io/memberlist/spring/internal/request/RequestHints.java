@@ -31,9 +31,8 @@ final class RequestHints implements BeanFactoryInitializationAotProcessor {
     var requests =
         AutoConfigurationPackages.get(beans).stream()
             .flatMap(name -> scanner.findCandidateComponents(name).stream())
-            .map(
-                found ->
-                    ClassUtils.resolveClassName(String.valueOf(found.getBeanClassName()), loader))
+            .map(found ->
+                ClassUtils.resolveClassName(String.valueOf(found.getBeanClassName()), loader))
             .toArray(Class<?>[]::new);
     return (context, code) ->
         new ReflectiveRuntimeHintsRegistrar()

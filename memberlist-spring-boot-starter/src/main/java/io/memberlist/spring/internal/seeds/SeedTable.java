@@ -86,16 +86,15 @@ final class SeedTable {
    * this returns them one last time, followed by the instance's own row.
    */
   List<Row> renew(Row own) throws SQLException {
-    return connected(
-        connection -> {
-          long now = nowInExistingTable(connection);
-          try {
-            write(connection, own, now + properties.getExpiry().toMillis());
-          } catch (SQLException e) {
-            throw isRefusal(e) ? new UnreadableTableException(e) : e;
-          }
-          return others(connection, own, now);
-        });
+    return connected(connection -> {
+      long now = nowInExistingTable(connection);
+      try {
+        write(connection, own, now + properties.getExpiry().toMillis());
+      } catch (SQLException e) {
+        throw isRefusal(e) ? new UnreadableTableException(e) : e;
+      }
+      return others(connection, own, now);
+    });
   }
 
   /** Deletes an instance's row, unless another instance has taken over its address. */

@@ -88,13 +88,12 @@ final class BlockingTransactions {
   private static boolean isWithinCommit() {
     var manager = AbstractPlatformTransactionManager.class.getName();
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .filter(frame -> frame.getClassName().equals(manager))
-                    .map(StackWalker.StackFrame::getMethodName)
-                    .filter(name -> name.equals("processCommit") || name.equals("processRollback"))
-                    .findFirst())
+        .walk(frames ->
+            frames
+                .filter(frame -> frame.getClassName().equals(manager))
+                .map(StackWalker.StackFrame::getMethodName)
+                .filter(name -> name.equals("processCommit") || name.equals("processRollback"))
+                .findFirst())
         .filter("processCommit"::equals)
         .isPresent();
   }

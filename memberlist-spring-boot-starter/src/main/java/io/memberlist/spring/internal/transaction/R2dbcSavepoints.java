@@ -121,14 +121,13 @@ final class R2dbcSavepoints extends DelegatingConnectionFactory implements Infra
 
     /** Returns a command that tells the subscriber's transaction, and then runs as before. */
     private static Mono<?> after(Consumer<HeldTasks> report, @Nullable Object command) {
-      return Mono.deferContextual(
-          context -> {
-            var tasks = SubscriberTransactions.tasksIn(context);
-            if (tasks != null) {
-              report.accept(tasks);
-            }
-            return Mono.from((Publisher<?>) Objects.requireNonNull(command));
-          });
+      return Mono.deferContextual(context -> {
+        var tasks = SubscriberTransactions.tasksIn(context);
+        if (tasks != null) {
+          report.accept(tasks);
+        }
+        return Mono.from((Publisher<?>) Objects.requireNonNull(command));
+      });
     }
   }
 }

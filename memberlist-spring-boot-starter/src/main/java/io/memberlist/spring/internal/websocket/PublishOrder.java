@@ -86,12 +86,11 @@ final class PublishOrder {
       var headers = MessageHeaderAccessor.getMutableAccessor(message);
       original
           .getHeaders()
-          .forEach(
-              (name, value) -> {
-                if (task.equals(value)) {
-                  headers.setHeader(name, task);
-                }
-              });
+          .forEach((name, value) -> {
+            if (task.equals(value)) {
+              headers.setHeader(name, task);
+            }
+          });
       return MessageBuilder.createMessage(message.getPayload(), headers.getMessageHeaders());
     }
 

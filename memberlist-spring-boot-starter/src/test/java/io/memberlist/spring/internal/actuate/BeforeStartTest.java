@@ -54,13 +54,12 @@ class BeforeStartTest {
             "eureka.client.healthcheck.enabled=true",
             setting)
         .withBean(Asker.class)
-        .run(
-            context -> {
-              var asker = context.getBean(Asker.class);
-              context.getBean(Memberlist.class).shutdown();
-              asker.ask();
+        .run(context -> {
+          var asker = context.getBean(Asker.class);
+          context.getBean(Memberlist.class).shutdown();
+          asker.ask();
 
-              assertThat(asker.answers).containsExactly(beforeStart, "OUT_OF_SERVICE");
-            });
+          assertThat(asker.answers).containsExactly(beforeStart, "OUT_OF_SERVICE");
+        });
   }
 }

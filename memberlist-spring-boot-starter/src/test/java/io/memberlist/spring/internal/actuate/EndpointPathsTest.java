@@ -61,9 +61,8 @@ record EndpointPathsTest(String kind) {
   void tagsMayHaveAnyName() {
     var tags = Map.of("colour", "1", "edge/eu 1", "2", "tags/ä+b;c=100%", "3");
 
-    tags.forEach(
-        (name, value) ->
-            application.post(ROOT + "/tags/" + path(name), "{\"value\":\"" + value + "\"}"));
+    tags.forEach((name, value) ->
+        application.post(ROOT + "/tags/" + path(name), "{\"value\":\"" + value + "\"}"));
 
     assertThat(application.memberlist().localNode().tags()).containsAllEntriesOf(tags);
     for (var name : tags.keySet()) {

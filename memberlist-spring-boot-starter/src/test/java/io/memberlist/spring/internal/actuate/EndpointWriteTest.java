@@ -216,11 +216,10 @@ class EndpointWriteTest {
     assertThat(set.status()).isEqualTo(200);
     assertThat(set.text()).isEqualTo("{\"tags\":{\"colour\":\"blue\",\"version\":\"7\"}}");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(peer.node("own").orElseThrow().tags())
-                    .containsEntry("version", "7")
-                    .containsEntry("colour", "blue"));
+        .untilAsserted(() ->
+            assertThat(peer.node("own").orElseThrow().tags())
+                .containsEntry("version", "7")
+                .containsEntry("colour", "blue"));
   }
 
   @Test

@@ -171,10 +171,9 @@ class HealthTest {
       peer.shutdown();
 
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(application.get(HEALTH).json().at("/details/suspects").asInt())
-                      .isEqualTo(1));
+          .untilAsserted(() ->
+              assertThat(application.get(HEALTH).json().at("/details/suspects").asInt())
+                  .isEqualTo(1));
       assertThat(application.get(HEALTH).json().at("/status").asString()).isEqualTo("UP");
     }
   }
@@ -201,23 +200,21 @@ class HealthTest {
   void withoutTheHealthModuleThereIsNone() {
     runner
         .withClassLoader(new FilteredClassLoader(HealthContributor.class))
-        .run(
-            context ->
-                assertThat(context)
-                    .hasNotFailed()
-                    .hasSingleBean(Memberlist.class)
-                    .doesNotHaveBean("memberlistHealthContributor"));
+        .run(context ->
+            assertThat(context)
+                .hasNotFailed()
+                .hasSingleBean(Memberlist.class)
+                .doesNotHaveBean("memberlistHealthContributor"));
   }
 
   @Test
   void anIndicatorOfTheApplicationReplacesOurs() {
     runner
         .withBean("memberlistHealthIndicator", HealthIndicator.class, () -> mine())
-        .run(
-            context ->
-                assertThat(context)
-                    .hasSingleBean(HealthContributor.class)
-                    .doesNotHaveBean("memberlistHealthContributor"));
+        .run(context ->
+            assertThat(context)
+                .hasSingleBean(HealthContributor.class)
+                .doesNotHaveBean("memberlistHealthContributor"));
   }
 
   private static HealthIndicator mine() {
@@ -228,15 +225,13 @@ class HealthTest {
   void severalNodesAreToldApartByTheNamesOfTheirBeans() {
     runner
         .withUserConfiguration(TwoNodes.class)
-        .run(
-            context -> {
-              var health =
-                  (CompositeHealthContributor) context.getBean("memberlistHealthContributor");
-              assertThat(health).extracting("name").containsExactlyInAnyOrder("east", "west");
-              var east = (HealthIndicator) health.getContributor("east");
-              assertThat(east.health().getStatus()).isEqualTo(Status.UP);
-              assertThat(east.health().getDetails()).containsEntry("name", "e");
-            });
+        .run(context -> {
+          var health = (CompositeHealthContributor) context.getBean("memberlistHealthContributor");
+          assertThat(health).extracting("name").containsExactlyInAnyOrder("east", "west");
+          var east = (HealthIndicator) health.getContributor("east");
+          assertThat(east.health().getStatus()).isEqualTo(Status.UP);
+          assertThat(east.health().getDetails()).containsEntry("name", "e");
+        });
   }
 
   @Configuration(proxyBeanMethods = false)

@@ -74,14 +74,12 @@ class JacksonVersionsTest {
             "spring.jackson.property-naming-strategy=SNAKE_CASE",
             "spring.jackson.serialization.write-dates-as-timestamps=true");
     for (var each : List.of(runner, peculiar)) {
-      each.run(
-          context -> {
-            var codec =
-                context.getBeanProvider(ClusterEventCodec.class).orderedStream().findFirst();
-            assertThat(codec).get().isExactlyInstanceOf(JsonClusterEventCodec.class);
-            var unused = codec.get().write(new Nothing()); // takes the mapper from the open context
-            TWO.add((JsonClusterEventCodec) codec.get());
-          });
+      each.run(context -> {
+        var codec = context.getBeanProvider(ClusterEventCodec.class).orderedStream().findFirst();
+        assertThat(codec).get().isExactlyInstanceOf(JsonClusterEventCodec.class);
+        var unused = codec.get().write(new Nothing()); // takes the mapper from the open context
+        TWO.add((JsonClusterEventCodec) codec.get());
+      });
     }
   }
 

@@ -52,33 +52,28 @@ class MetersTest {
 
   @Test
   void metersCountWhatHappenedAlsoBeforeTheyWereBound() {
-    runner.run(
-        context -> {
-          var node = context.getBean(Memberlist.class);
-          peers.join("one", node.localNode().addressText());
-          peers.join("two", node.localNode().addressText());
-          await().until(() -> node.numMembers() == 3);
+    runner.run(context -> {
+      var node = context.getBean(Memberlist.class);
+      peers.join("one", node.localNode().addressText());
+      peers.join("two", node.localNode().addressText());
+      await().until(() -> node.numMembers() == 3);
 
-          context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class).bindTo(registry);
+      context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class).bindTo(registry);
 
-          assertThat(registry.get("memberlist.members").gauge().value()).isEqualTo(3);
-          assertThat(
-                  registry
-                      .get("memberlist.node.changes")
-                      .tag("change", "joined")
-                      .functionCounter()
-                      .count())
-              .isEqualTo(2);
-          assertThat(
-                  registry
-                      .get("memberlist.node.instances")
-                      .tag("node.state", "alive")
-                      .gauge()
-                      .value())
-              .isEqualTo(3);
-          assertThat(registry.get("memberlist.tcp.accept").functionCounter().count())
-              .isGreaterThanOrEqualTo(2);
-        });
+      assertThat(registry.get("memberlist.members").gauge().value()).isEqualTo(3);
+      assertThat(
+              registry
+                  .get("memberlist.node.changes")
+                  .tag("change", "joined")
+                  .functionCounter()
+                  .count())
+          .isEqualTo(2);
+      assertThat(
+              registry.get("memberlist.node.instances").tag("node.state", "alive").gauge().value())
+          .isEqualTo(3);
+      assertThat(registry.get("memberlist.tcp.accept").functionCounter().count())
+          .isGreaterThanOrEqualTo(2);
+    });
   }
 
   @Test
@@ -87,29 +82,26 @@ class MetersTest {
     var key = new byte[16];
     runner
         .withPropertyValues("memberlist.secret-key=" + Base64.getEncoder().encodeToString(key))
-        .run(
-            context -> {
-              var binder = context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class);
-              binder.bindTo(registry);
-              binder.bindTo(other);
-              var seed = context.getBean(Memberlist.class).localNode().addressText();
-              peers.join("peer", seed, config -> config.secretKey(key));
+        .run(context -> {
+          var binder = context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class);
+          binder.bindTo(registry);
+          binder.bindTo(other);
+          var seed = context.getBean(Memberlist.class).localNode().addressText();
+          peers.join("peer", seed, config -> config.secretKey(key));
 
-              for (var each : List.of(registry, other)) {
-                await()
-                    .until(
-                        () ->
-                            each.get("memberlist.probe.rtt").timer().count() > 0
-                                && each.get("memberlist.size.remote").summary().count() > 0);
-              }
-            });
+          for (var each : List.of(registry, other)) {
+            await()
+                .until(() ->
+                    each.get("memberlist.probe.rtt").timer().count() > 0
+                        && each.get("memberlist.size.remote").summary().count() > 0);
+          }
+        });
   }
 
   @Test
   void metersGoWithTheContextWhereTheRegistryStays() {
-    runner.run(
-        context ->
-            context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class).bindTo(registry));
+    runner.run(context ->
+        context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class).bindTo(registry));
 
     assertThat(registry.getMeters()).isEmpty();
   }
@@ -118,61 +110,56 @@ class MetersTest {
   void tagsAreTheBeanTheLabelsAndNeverAPeer() {
     runner
         .withPropertyValues("memberlist.metric-labels.team=a")
-        .run(
-            context -> {
-              context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class).bindTo(registry);
-              var node = context.getBean(Memberlist.class);
-              peers.join("the-peer", node.localNode().addressText());
-              await().until(() -> node.numMembers() == 2);
+        .run(context -> {
+          context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class).bindTo(registry);
+          var node = context.getBean(Memberlist.class);
+          peers.join("the-peer", node.localNode().addressText());
+          await().until(() -> node.numMembers() == 2);
 
-              assertThat(registry.getMeters())
-                  .isNotEmpty()
-                  .allSatisfy(
-                      meter -> {
-                        assertThat(meter.getId().getTag("name")).isEqualTo("memberlist");
-                        assertThat(meter.getId().getTag("team")).isEqualTo("a");
-                        assertThat(meter.getId().getTags().toString())
-                            .doesNotContain("the-peer", "127.0.0.1");
-                      });
-            });
+          assertThat(registry.getMeters())
+              .isNotEmpty()
+              .allSatisfy(meter -> {
+                assertThat(meter.getId().getTag("name")).isEqualTo("memberlist");
+                assertThat(meter.getId().getTag("team")).isEqualTo("a");
+                assertThat(meter.getId().getTags().toString())
+                    .doesNotContain("the-peer", "127.0.0.1");
+              });
+        });
   }
 
   @Test
   void theReferencesSpellingIsASwitch() {
     runner
         .withPropertyValues("memberlist.metrics.names=reference")
-        .run(
-            context -> {
-              context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class).bindTo(registry);
+        .run(context -> {
+          context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class).bindTo(registry);
 
-              assertThat(names(registry))
-                  .contains(
-                      "memberlist.probeNode",
-                      "memberlist.pushPullNode",
-                      "memberlist.tcp.accept",
-                      "memberlist.members")
-                  .doesNotContain("memberlist.probe.node", "memberlist.push.pull.node");
-              assertThat(
-                      registry.get("memberlist.node.instances").tag("node_state", "dead").gauge())
-                  .isNotNull();
-            });
+          assertThat(names(registry))
+              .contains(
+                  "memberlist.probeNode",
+                  "memberlist.pushPullNode",
+                  "memberlist.tcp.accept",
+                  "memberlist.members")
+              .doesNotContain("memberlist.probe.node", "memberlist.push.pull.node");
+          assertThat(registry.get("memberlist.node.instances").tag("node_state", "dead").gauge())
+              .isNotNull();
+        });
   }
 
   @Test
   void severalNodesAreToldApartByTheNamesOfTheirBeans() {
     runner
         .withUserConfiguration(TwoNodes.class)
-        .run(
-            context -> {
-              context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class).bindTo(registry);
+        .run(context -> {
+          context.getBean("memberlistNodeMetersOfStarter", MeterBinder.class).bindTo(registry);
 
-              var names =
-                  registry.getMeters().stream()
-                      .map(Meter::getId)
-                      .map(id -> id.getTag("name"))
-                      .collect(Collectors.toCollection(TreeSet::new));
-              assertThat(names).containsExactly("east", "west");
-            });
+          var names =
+              registry.getMeters().stream()
+                  .map(Meter::getId)
+                  .map(id -> id.getTag("name"))
+                  .collect(Collectors.toCollection(TreeSet::new));
+          assertThat(names).containsExactly("east", "west");
+        });
   }
 
   @Test
@@ -180,13 +167,12 @@ class MetersTest {
     runner
         .withBean("memberlistMetrics", MeterBinder.class, () -> target -> target.counter("own"))
         .withBean("memberlistClusterMetrics", Object.class)
-        .run(
-            context -> {
-              context.getBeanProvider(MeterBinder.class).forEach(binder -> binder.bindTo(registry));
+        .run(context -> {
+          context.getBeanProvider(MeterBinder.class).forEach(binder -> binder.bindTo(registry));
 
-              assertThat(names(registry)).contains("own", "memberlist.members");
-              assertThat(context).hasSingleBean(ClusterMeters.class);
-            });
+          assertThat(names(registry)).contains("own", "memberlist.members");
+          assertThat(context).hasSingleBean(ClusterMeters.class);
+        });
     assertThat(names(registry))
         .as("once the context is closed")
         .doesNotContain("memberlist.members");
@@ -196,12 +182,11 @@ class MetersTest {
   void withoutMicrometerThereIsNone() {
     runner
         .withClassLoader(new FilteredClassLoader(MeterRegistry.class, MeterBinder.class))
-        .run(
-            context ->
-                assertThat(context)
-                    .hasNotFailed()
-                    .hasSingleBean(Memberlist.class)
-                    .doesNotHaveBean("memberlistNodeMetersOfStarter"));
+        .run(context ->
+            assertThat(context)
+                .hasNotFailed()
+                .hasSingleBean(Memberlist.class)
+                .doesNotHaveBean("memberlistNodeMetersOfStarter"));
   }
 
   @Configuration(proxyBeanMethods = false)

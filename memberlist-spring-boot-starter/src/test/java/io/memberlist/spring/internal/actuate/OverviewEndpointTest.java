@@ -95,15 +95,14 @@ class OverviewEndpointTest {
         await().until(() -> a.memberlist().numMembers() == other.memberlist().numMembers());
 
         await()
-            .untilAsserted(
-                () -> {
-                  assertThat(all(a, "instances", "answer")).containsExactly("ANSWERED", "ANSWERED");
-                  assertThat(a.get(ENDPOINT + "instances").json().get("settings").valueStream())
-                      .map(setting -> setting.get("name").asString())
-                      .containsExactly("memberlist.probe-interval", "shards of mail");
-                  assertThat(a.get(ENDPOINT + "owners/eu/t%C3%A4nant%2017").text())
-                      .contains("\"key\":\"eu/tänant 17\"", "\"owner\":\"b\"");
-                });
+            .untilAsserted(() -> {
+              assertThat(all(a, "instances", "answer")).containsExactly("ANSWERED", "ANSWERED");
+              assertThat(a.get(ENDPOINT + "instances").json().get("settings").valueStream())
+                  .map(setting -> setting.get("name").asString())
+                  .containsExactly("memberlist.probe-interval", "shards of mail");
+              assertThat(a.get(ENDPOINT + "owners/eu/t%C3%A4nant%2017").text())
+                  .contains("\"key\":\"eu/tänant 17\"", "\"owner\":\"b\"");
+            });
         assertThat(a.get(ENDPOINT + "owners?key=a%2F..%3Bb").text()).contains("\"key\":\"a/..;b\"");
         assertThat(a.get(ENDPOINT + "owners").status()).isEqualTo(400);
         assertThat(a.get(ENDPOINT + "owners/" + "k".repeat(1001)).status()).isEqualTo(400);

@@ -31,13 +31,12 @@ class SecretsTest {
   /** Everything by which a key could be recognised. */
   private static List<String> traces() {
     return List.of(SECRET, RING, ADDED).stream()
-        .flatMap(
-            key ->
-                List.of(
-                    base64(key),
-                    HexFormat.of().formatHex(key),
-                    new String(key, StandardCharsets.US_ASCII))
-                    .stream())
+        .flatMap(key ->
+            List.of(
+                base64(key),
+                HexFormat.of().formatHex(key),
+                new String(key, StandardCharsets.US_ASCII))
+                .stream())
         .toList();
   }
 

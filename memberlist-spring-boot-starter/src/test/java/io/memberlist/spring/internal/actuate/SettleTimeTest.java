@@ -31,39 +31,38 @@ class SettleTimeTest {
             "memberlist.bind-port=0",
             "memberlist.leave.propagation-delay=0",
             "memberlist.health.settle-time=10s")
-        .run(
-            context -> {
-              var node = context.getBean(Memberlist.class);
-              var indicator =
-                  new NodeHealth(
-                      node,
-                      context.getBean(MemberlistProperties.class).getHealth(),
-                      false,
-                      context.getBean(JoinBoard.class),
-                      List::of,
-                      () -> now);
-              var started = node.localNode().stateChange();
+        .run(context -> {
+          var node = context.getBean(Memberlist.class);
+          var indicator =
+              new NodeHealth(
+                  node,
+                  context.getBean(MemberlistProperties.class).getHealth(),
+                  false,
+                  context.getBean(JoinBoard.class),
+                  List::of,
+                  () -> now);
+          var started = node.localNode().stateChange();
 
-              now = started.plusSeconds(9);
-              assertThat(indicator.get().status()).isEqualTo("OUT_OF_SERVICE");
+          now = started.plusSeconds(9);
+          assertThat(indicator.get().status()).isEqualTo("OUT_OF_SERVICE");
 
-              now = started.plusSeconds(11);
-              assertThat(indicator.get().status()).isEqualTo("UP");
+          now = started.plusSeconds(11);
+          assertThat(indicator.get().status()).isEqualTo("UP");
 
-              try (var peers = new Peers()) {
-                peers.join("peer", node.localNode().addressText());
-                Awaitility.await().until(() -> node.numMembers() == 2);
-                now = node.node("peer").orElseThrow().stateChange();
-                assertThat(indicator.get().status()).isEqualTo("UP");
-              }
+          try (var peers = new Peers()) {
+            peers.join("peer", node.localNode().addressText());
+            Awaitility.await().until(() -> node.numMembers() == 2);
+            now = node.node("peer").orElseThrow().stateChange();
+            assertThat(indicator.get().status()).isEqualTo("UP");
+          }
 
-              node.shutdown();
-              Awaitility.await()
-                  .pollDelay(Duration.ZERO)
-                  .until(() -> Instant.now().isAfter(started.plusMillis(1)));
-              node.start();
-              now = node.localNode().stateChange().plusSeconds(1);
-              assertThat(indicator.get().status()).isEqualTo("OUT_OF_SERVICE");
-            });
+          node.shutdown();
+          Awaitility.await()
+              .pollDelay(Duration.ZERO)
+              .until(() -> Instant.now().isAfter(started.plusMillis(1)));
+          node.start();
+          now = node.localNode().stateChange().plusSeconds(1);
+          assertThat(indicator.get().status()).isEqualTo("OUT_OF_SERVICE");
+        });
   }
 }

@@ -63,67 +63,65 @@ class SnapshotTest {
   void aCheckDoesNotWaitForTheProtocol() {
     runner
         .withBean(Busy.class)
-        .run(
-            context -> {
-              var delegate = context.getBean(Busy.class);
-              var seed = context.getBean(Memberlist.class).localNode().addressText();
-              var indicator = context.getBean(HealthIndicator.class);
-              try (var peers = new Peers()) {
-                var joining = CompletableFuture.runAsync(() -> peers.join("peer", seed));
-                try {
-                  assertThat(delegate.busy.await(30, SECONDS)).isTrue();
+        .run(context -> {
+          var delegate = context.getBean(Busy.class);
+          var seed = context.getBean(Memberlist.class).localNode().addressText();
+          var indicator = context.getBean(HealthIndicator.class);
+          try (var peers = new Peers()) {
+            var joining = CompletableFuture.runAsync(() -> peers.join("peer", seed));
+            try {
+              assertThat(delegate.busy.await(30, SECONDS)).isTrue();
 
-                  var health = CompletableFuture.supplyAsync(indicator::health).get(30, SECONDS);
+              var health = CompletableFuture.supplyAsync(indicator::health).get(30, SECONDS);
 
-                  assertThat(health.getStatus()).isEqualTo(Status.UP);
-                  assertThat(health.getDetails()).containsEntry("members", 1);
-                } finally {
-                  delegate.free.countDown();
-                  joining.join();
-                }
-              }
-            });
+              assertThat(health.getStatus()).isEqualTo(Status.UP);
+              assertThat(health.getDetails()).containsEntry("members", 1);
+            } finally {
+              delegate.free.countDown();
+              joining.join();
+            }
+          }
+        });
   }
 
   @Test
   void aCheckReadsSnapshotsAndSendsNothing() {
-    runner.run(
-        context -> {
-          var node = context.getBean(Memberlist.class);
-          var asked = new HashSet<String>();
-          var recording =
-              (Memberlist)
-                  Proxy.newProxyInstance(
-                      getClass().getClassLoader(),
-                      new Class<?>[] {Memberlist.class},
-                      (proxy, method, arguments) -> {
-                        asked.add(method.getName());
-                        return method.invoke(node, arguments);
-                      });
-          var settings = new MemberlistProperties.Health();
-          settings.setSettleTime(Duration.ofHours(1)); // looks at all nodes
-          var indicator =
-              new NodeHealth(
-                  recording,
-                  settings,
-                  false,
-                  context.getBean(JoinBoard.class),
-                  List::of,
-                  InstantSource.system());
+    runner.run(context -> {
+      var node = context.getBean(Memberlist.class);
+      var asked = new HashSet<String>();
+      var recording =
+          (Memberlist)
+              Proxy.newProxyInstance(
+                  getClass().getClassLoader(),
+                  new Class<?>[] {Memberlist.class},
+                  (proxy, method, arguments) -> {
+                    asked.add(method.getName());
+                    return method.invoke(node, arguments);
+                  });
+      var settings = new MemberlistProperties.Health();
+      settings.setSettleTime(Duration.ofHours(1)); // looks at all nodes
+      var indicator =
+          new NodeHealth(
+              recording,
+              settings,
+              false,
+              context.getBean(JoinBoard.class),
+              List::of,
+              InstantSource.system());
 
-          assertThat(indicator.get().status()).isEqualTo("OUT_OF_SERVICE");
+      assertThat(indicator.get().status()).isEqualTo("OUT_OF_SERVICE");
 
-          assertThat(asked)
-              .isSubsetOf(
-                  Set.of(
-                      "status",
-                      "config",
-                      "members",
-                      "allNodes",
-                      "missing",
-                      "problems",
-                      "node",
-                      "healthScore"));
-        });
+      assertThat(asked)
+          .isSubsetOf(
+              Set.of(
+                  "status",
+                  "config",
+                  "members",
+                  "allNodes",
+                  "missing",
+                  "problems",
+                  "node",
+                  "healthScore"));
+    });
   }
 }

@@ -66,11 +66,10 @@ class AotHintsTest {
         .filteredOn(type -> ClassUtils.isPresent(type, null))
         .isNotEmpty()
         .as("add the type to LookupRuntimeHints")
-        .allMatch(
-            type ->
-                RuntimeHintsPredicates.reflection()
-                    .onType(ClassUtils.resolveClassName(type, null))
-                    .test(hints));
+        .allMatch(type ->
+            RuntimeHintsPredicates.reflection()
+                .onType(ClassUtils.resolveClassName(type, null))
+                .test(hints));
   }
 
   /** The code takes this name from a class literal, so the test above does not see it. */

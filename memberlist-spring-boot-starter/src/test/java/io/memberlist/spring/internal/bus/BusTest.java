@@ -105,12 +105,11 @@ class BusTest {
   void refreshReachesEachInstanceOnceAndIsAcknowledgedByEach() {
     assertThat(refreshesAfter("busrefresh")).containsExactly(1, 1, 1);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(heard(0, AckRemoteApplicationEvent.class))
-                    .filteredOn(ack -> ack.getEvent() == RefreshRemoteApplicationEvent.class)
-                    .extracting(RemoteApplicationEvent::getOriginService)
-                    .containsExactlyInAnyOrder("shop:8080", "shop:8080@node-1", "stock"));
+        .untilAsserted(() ->
+            assertThat(heard(0, AckRemoteApplicationEvent.class))
+                .filteredOn(ack -> ack.getEvent() == RefreshRemoteApplicationEvent.class)
+                .extracting(RemoteApplicationEvent::getOriginService)
+                .containsExactlyInAnyOrder("shop:8080", "shop:8080@node-1", "stock"));
   }
 
   @Test

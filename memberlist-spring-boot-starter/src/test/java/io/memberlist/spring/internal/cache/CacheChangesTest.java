@@ -380,16 +380,14 @@ class CacheChangesTest {
   @Test
   void aTransactionAwareManagerSendsOnceAfterTheCommitAndNotAfterARollback() {
     var transaction = new TransactionTemplate(new NoDatabase());
-    transaction.executeWithoutResult(
-        status -> {
-          prices.evict("rum");
-          status.setRollbackOnly();
-        });
-    transaction.executeWithoutResult(
-        status -> {
-          prices.evict("tea");
-          assertThat(sent).isEmpty();
-        });
+    transaction.executeWithoutResult(status -> {
+      prices.evict("rum");
+      status.setRollbackOnly();
+    });
+    transaction.executeWithoutResult(status -> {
+      prices.evict("tea");
+      assertThat(sent).isEmpty();
+    });
 
     assertThat(sent).containsExactly(TEA);
   }
@@ -397,14 +395,13 @@ class CacheChangesTest {
   @Test
   void aTransactionWhoseOutcomeIsUnknownSends() {
     var transaction = new TransactionTemplate(new NoDatabase());
-    transaction.executeWithoutResult(
-        status -> {
-          prices.evict("tea");
-          TransactionSynchronizationUtils.invokeAfterCompletion(
-              TransactionSynchronizationManager.getSynchronizations(),
-              TransactionSynchronization.STATUS_UNKNOWN);
-          assertThat(sent).containsExactly(TEA);
-        });
+    transaction.executeWithoutResult(status -> {
+      prices.evict("tea");
+      TransactionSynchronizationUtils.invokeAfterCompletion(
+          TransactionSynchronizationManager.getSynchronizations(),
+          TransactionSynchronization.STATUS_UNKNOWN);
+      assertThat(sent).containsExactly(TEA);
+    });
   }
 
   @Test

@@ -53,11 +53,10 @@ class CacheEvictionAutoConfigurationTest {
   @Test
   void cachesCanBeExcludedAloneOrWithTheNode() {
     excluding(MemberlistCacheEvictionAutoConfiguration.class)
-        .run(
-            context ->
-                assertThat(context)
-                    .doesNotHaveBean(CacheEvictions.class)
-                    .hasSingleBean(ClusterEvents.class));
+        .run(context ->
+            assertThat(context)
+                .doesNotHaveBean(CacheEvictions.class)
+                .hasSingleBean(ClusterEvents.class));
     excluding(MemberlistAutoConfiguration.class)
         .run(context -> assertThat(context).doesNotHaveBean(CacheEvictions.class));
   }

@@ -156,13 +156,12 @@ class CacheEvictionTest {
     var aware = (Cache) caches.postProcessAfterInitialization(decorator, "aware");
 
     new TransactionTemplate(new NoDatabase())
-        .executeWithoutResult(
-            status -> {
-              aware.evict("deferred");
-              aware.evictIfPresent("immediate");
-              cache(a, "prices").evict("plain");
-              status.setRollbackOnly();
-            });
+        .executeWithoutResult(status -> {
+          aware.evict("deferred");
+          aware.evictIfPresent("immediate");
+          cache(a, "prices").evict("plain");
+          status.setRollbackOnly();
+        });
 
     await().until(() -> !has(b, "immediate") && !has(b, "plain"));
     assertThat(has(b, "deferred")).isTrue();
@@ -358,11 +357,10 @@ class CacheEvictionTest {
     fill(b, "A-1");
 
     new TransactionTemplate(new NoDatabase())
-        .executeWithoutResult(
-            status -> {
-              a.context().getBean(Prices.class).changed("A-1");
-              assertThat(published(a)).isEqualTo(before);
-            });
+        .executeWithoutResult(status -> {
+          a.context().getBean(Prices.class).changed("A-1");
+          assertThat(published(a)).isEqualTo(before);
+        });
 
     assertThat(published(a)).isEqualTo(before + 1);
     await().until(() -> !has(b, "A-1"));
@@ -378,11 +376,10 @@ class CacheEvictionTest {
             change
                 .then(ReactiveDatabase.query())
                 .publishOn(Schedulers.boundedElastic())
-                .doOnSuccess(
-                    unused -> {
-                      await().until(() -> !has(b, "A-1"));
-                      fill(b, "A-1");
-                    }))
+                .doOnSuccess(unused -> {
+                  await().until(() -> !has(b, "A-1"));
+                  fill(b, "A-1");
+                }))
         .block();
 
     await().until(() -> !has(b, "A-1"));
@@ -406,11 +403,10 @@ class CacheEvictionTest {
         context -> assertThat(output).contains("there is no CacheManager", "@EnableCaching"));
     runner
         .withBean(CacheManager.class, () -> new ConcurrentMapCacheManager("prices", "stock"))
-        .run(
-            context ->
-                assertThat(output)
-                    .contains("Unknown cache 'stokc'", "[prices, stock]")
-                    .contains("no effect without @EnableCaching"));
+        .run(context ->
+            assertThat(output)
+                .contains("Unknown cache 'stokc'", "[prices, stock]")
+                .contains("no effect without @EnableCaching"));
     runner
         .withBean(CacheManager.class, ConcurrentMapCacheManager::new)
         .withPropertyValues("memberlist.cluster-events.enabled=false")

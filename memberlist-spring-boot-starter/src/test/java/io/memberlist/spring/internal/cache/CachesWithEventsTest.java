@@ -287,11 +287,10 @@ class CachesWithEventsTest {
       var history = shop(b).prices.history;
 
       new TransactionTemplate(new NoDatabase())
-          .executeWithoutResult(
-              status -> {
-                a.context().getBean(Changes.class).changeApart("tea");
-                await().until(() -> history.contains("heard tea"));
-              });
+          .executeWithoutResult(status -> {
+            a.context().getBean(Changes.class).changeApart("tea");
+            await().until(() -> history.contains("heard tea"));
+          });
 
       await().until(() -> history.size() == 3);
       assertThat(history).containsExactly("evicted tea", "heard tea", "evicted tea");
@@ -305,12 +304,11 @@ class CachesWithEventsTest {
       var publisher = alone.context().getBean(ClusterEventPublisher.class);
       var history = shop(alone).prices.history;
 
-      changes.importAll(
-          () -> {
-            new TransactionTemplate(new NoDatabase())
-                .executeWithoutResult(status -> publisher.publish(new Repriced("row")));
-            await().until(() -> history.contains("heard row"));
-          });
+      changes.importAll(() -> {
+        new TransactionTemplate(new NoDatabase())
+            .executeWithoutResult(status -> publisher.publish(new Repriced("row")));
+        await().until(() -> history.contains("heard row"));
+      });
       assertThatThrownBy(() -> changes.commitAndFail("gin")).hasMessage("too late");
 
       await().until(() -> history.contains("heard gin"));

@@ -143,15 +143,12 @@ class ProxyClassTest {
 
     assertThat(target.getClass().getMethods())
         .filteredOn(method -> method.getDeclaringClass() != Object.class)
-        .filteredOn(
-            method ->
-                Modifier.isFinal(method.getModifiers())
-                    || method.getName().equals("getTargetCache"))
+        .filteredOn(method ->
+            Modifier.isFinal(method.getModifiers()) || method.getName().equals("getTargetCache"))
         .isNotEmpty()
-        .allSatisfy(
-            getter ->
-                assertThat(answer(proxy, getter.getName()))
-                    .isEqualTo(answer(target, getter.getName())));
+        .allSatisfy(getter ->
+            assertThat(answer(proxy, getter.getName()))
+                .isEqualTo(answer(target, getter.getName())));
   }
 
   private static Object answer(Object cache, String getter) {

@@ -68,11 +68,10 @@ class SharedCachesTest {
     manager = null;
 
     await()
-        .until(
-            () -> {
-              System.gc();
-              return kept.get() == null;
-            });
+        .until(() -> {
+          System.gc();
+          return kept.get() == null;
+        });
     assertThat(caches.names()).containsExactly("prices");
   }
 

@@ -155,10 +155,8 @@ class WhichCachesTest {
             () -> new ConcurrentMapCacheManager("prices", SERVICE_INSTANCE_CACHE_NAME))
         .withBean("remote", CacheManager.class, () -> new ConcurrentMapCacheManager("sessions"))
         .withBean("unknown", CacheManager.class, () -> unknown)
-        .run(
-            context ->
-                assertThat(context.getBean(CacheEvictions.class).names())
-                    .containsExactly("prices"));
+        .run(context ->
+            assertThat(context.getBean(CacheEvictions.class).names()).containsExactly("prices"));
 
     assertThat(output).contains("use one store: [sessions]", "The caches [custom] are left out");
   }
@@ -172,18 +170,17 @@ class WhichCachesTest {
             "memberlist.cache-eviction.shared-store-managers=remote")
         .withBean("local", CacheManager.class, () -> new ConcurrentMapCacheManager("prices"))
         .withBean("remote", CacheManager.class, () -> new ConcurrentMapCacheManager("prices"))
-        .run(
-            context -> {
-              var local = context.getBean("local", CacheManager.class).getCache("prices");
-              var remote = context.getBean("remote", CacheManager.class).getCache("prices");
-              local.put("tea", 1);
-              remote.put("tea", 1);
+        .run(context -> {
+          var local = context.getBean("local", CacheManager.class).getCache("prices");
+          var remote = context.getBean("remote", CacheManager.class).getCache("prices");
+          local.put("tea", 1);
+          remote.put("tea", 1);
 
-              Evictions.receive(context, new Eviction("prices", null));
+          Evictions.receive(context, new Eviction("prices", null));
 
-              assertThat(local.get("tea")).isNull();
-              assertThat(remote.get("tea")).isNotNull();
-            });
+          assertThat(local.get("tea")).isNull();
+          assertThat(remote.get("tea")).isNotNull();
+        });
   }
 
   @Test
@@ -191,11 +188,10 @@ class WhichCachesTest {
     runner
         .withPropertyValues(ENABLED, "memberlist.cache-eviction.shared-store-managers=remtoe")
         .withUserConfiguration(Dynamic.class)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasMessageContainingAll("shared-store-managers", "remtoe"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasMessageContainingAll("shared-store-managers", "remtoe"));
   }
 
   @ParameterizedTest
@@ -204,10 +200,9 @@ class WhichCachesTest {
     runner
         .withPropertyValues(ENABLED, "memberlist.cache-eviction.caches=" + list)
         .withUserConfiguration(Dynamic.class)
-        .run(
-            context ->
-                assertThat(context.getBean(CacheEvictions.class).names())
-                    .containsExactly("prices", "stock"));
+        .run(context ->
+            assertThat(context.getBean(CacheEvictions.class).names())
+                .containsExactly("prices", "stock"));
   }
 
   @Test
@@ -215,11 +210,10 @@ class WhichCachesTest {
     runner
         .withPropertyValues(ENABLED, "memberlist.cache-eviction.caches=daily prices")
         .withBean(CacheManager.class, () -> new ConcurrentMapCacheManager("daily prices"))
-        .run(
-            context -> {
-              cache(context, "daily prices").evict("tea");
-              assertThat(context.getBean(CacheEvictions.class).names()).contains("daily prices");
-            });
+        .run(context -> {
+          cache(context, "daily prices").evict("tea");
+          assertThat(context.getBean(CacheEvictions.class).names()).contains("daily prices");
+        });
 
     assertThat(output).doesNotContain("Unknown cache");
   }
@@ -234,20 +228,18 @@ class WhichCachesTest {
                 CacheManager.class,
                 () -> new ConcurrentMapCacheManager("prices", "logins", "tokens"));
 
-    excluding.run(
-        context ->
-            assertThat(UnsharedCaches.in(context.getBeanFactory())).containsExactly("prices"));
+    excluding.run(context ->
+        assertThat(UnsharedCaches.in(context.getBeanFactory())).containsExactly("prices"));
     for (var listed : List.of("", "prices,logins")) {
       excluding
           .withPropertyValues(ENABLED, "memberlist.cache-eviction.caches=" + listed)
-          .run(
-              context -> {
-                var evictions = context.getBean(CacheEvictions.class);
-                assertThat(evictions.names()).containsExactly("prices");
-                assertThat(evictions.settings())
-                    .containsEntry("memberlist.cache-eviction.exclude", "logins, tokens");
-                assertThat(UnsharedCaches.in(context.getBeanFactory())).isEmpty();
-              });
+          .run(context -> {
+            var evictions = context.getBean(CacheEvictions.class);
+            assertThat(evictions.names()).containsExactly("prices");
+            assertThat(evictions.settings())
+                .containsEntry("memberlist.cache-eviction.exclude", "logins, tokens");
+            assertThat(UnsharedCaches.in(context.getBeanFactory())).isEmpty();
+          });
     }
     assertThat(output.toString().lines().filter(line -> line.contains("Sharing the evictions")))
         .hasSize(2)
@@ -284,10 +276,9 @@ class WhichCachesTest {
     runner
         .withPropertyValues(ENABLED, "memberlist.cache-eviction.exclude=" + name)
         .withUserConfiguration(Dynamic.class, Prices.class)
-        .run(
-            context ->
-                assertThat(output)
-                    .contains("Unknown cache '" + name + "' in memberlist.cache-eviction.exclude"));
+        .run(context ->
+            assertThat(output)
+                .contains("Unknown cache '" + name + "' in memberlist.cache-eviction.exclude"));
   }
 
   @Test
@@ -304,9 +295,8 @@ class WhichCachesTest {
     runner
         .withPropertyValues(ENABLED, "memberlist.cache-eviction.exclude=logins")
         .withBean(CacheManager.class, () -> decorating)
-        .run(
-            context ->
-                List.of("later", "later", "logins", "off").forEach(name -> cache(context, name)));
+        .run(context ->
+            List.of("later", "later", "logins", "off").forEach(name -> cache(context, name)));
 
     assertThat(output)
         .containsOnlyOnce("are left out of cache eviction")
@@ -379,11 +369,10 @@ class WhichCachesTest {
 
       assertThat(meters.getMeters()).noneMatch(it -> "tenant".equals(it.getId().getTag("cache")));
       await()
-          .until(
-              () -> {
-                System.gc();
-                return store.get() == null;
-              });
+          .until(() -> {
+            System.gc();
+            return store.get() == null;
+          });
     }
   }
 
@@ -434,14 +423,12 @@ class WhichCachesTest {
   void localCachesThatAreNotSharedAreNamedBeforeTheirFirstUse() {
     var caching = runner.withUserConfiguration(Dynamic.class, Prices.class);
 
-    caching.run(
-        context ->
-            assertThat(UnsharedCaches.in(context.getBeanFactory())).containsExactly("prices"));
+    caching.run(context ->
+        assertThat(UnsharedCaches.in(context.getBeanFactory())).containsExactly("prices"));
     caching
         .withPropertyValues(ENABLED, "memberlist.cache-eviction.caches=stock")
-        .run(
-            context ->
-                assertThat(UnsharedCaches.in(context.getBeanFactory())).containsExactly("prices"));
+        .run(context ->
+            assertThat(UnsharedCaches.in(context.getBeanFactory())).containsExactly("prices"));
     caching
         .withPropertyValues(ENABLED)
         .run(context -> assertThat(UnsharedCaches.in(context.getBeanFactory())).isEmpty());

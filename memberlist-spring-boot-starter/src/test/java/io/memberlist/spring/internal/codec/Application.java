@@ -40,11 +40,10 @@ record Application(List<ClusterEventCodec> codecs) {
 
   private static Application of(ApplicationContextRunner runner) {
     var codecs = new ArrayList<ClusterEventCodec>();
-    runner.run(
-        context -> {
-          codecs.add(context.getBean(ClusterEventCodec.class));
-          var unused = codecs.get(0).write(""); // takes the mapper from the open context
-        });
+    runner.run(context -> {
+      codecs.add(context.getBean(ClusterEventCodec.class));
+      var unused = codecs.get(0).write(""); // takes the mapper from the open context
+    });
     codecs.add(new RecordClusterEventCodec());
     return new Application(codecs);
   }

@@ -91,29 +91,27 @@ class SecretFieldsTest {
         instance("owner", Owner.class).withBean((Class<Object>) mapper.getClass(), () -> mapper);
     var other = instance("other", Other.class);
 
-    owner.run(
-        a ->
-            other.run(
-                b -> {
-                  var address = b.getBean(Memberlist.class).localNode().addressText();
-                  a.getBean(Memberlist.class).join(List.of(address));
-                  cluster.advance(Duration.ofSeconds(2));
+    owner.run(a ->
+        other.run(b -> {
+          var address = b.getBean(Memberlist.class).localNode().addressText();
+          a.getBean(Memberlist.class).join(List.of(address));
+          cluster.advance(Duration.ofSeconds(2));
 
-                  a.getBean(ClusterEventPublisher.class).publish(new Opened(ACCOUNT));
-                  var checked =
-                      a.getBean(ClusterRequests.class)
-                          .ask(cluster.node("other").memberlist().localNode(), new Check(ACCOUNT));
-                  var answer =
-                      b.getBean(ClusterRequests.class)
-                          .ask(cluster.node("owner").memberlist().localNode(), new SeenLookup());
-                  cluster.advance(Duration.ofSeconds(2));
+          a.getBean(ClusterEventPublisher.class).publish(new Opened(ACCOUNT));
+          var checked =
+              a.getBean(ClusterRequests.class)
+                  .ask(cluster.node("other").memberlist().localNode(), new Check(ACCOUNT));
+          var answer =
+              b.getBean(ClusterRequests.class)
+                  .ask(cluster.node("owner").memberlist().localNode(), new SeenLookup());
+          cluster.advance(Duration.ofSeconds(2));
 
-                  var travelled = new Seen("ada", null, null);
-                  assertThat(checked).isCompleted();
-                  assertThat(b.getBean(Other.class).seen).containsExactly(travelled, travelled);
-                  assertThat(answer)
-                      .isCompletedWithValue(new Answer.Value<>("owner", new SeenOpened(travelled)));
-                }));
+          var travelled = new Seen("ada", null, null);
+          assertThat(checked).isCompleted();
+          assertThat(b.getBean(Other.class).seen).containsExactly(travelled, travelled);
+          assertThat(answer)
+              .isCompletedWithValue(new Answer.Value<>("owner", new SeenOpened(travelled)));
+        }));
   }
 
   private ApplicationContextRunner instance(String name, Class<?> bean) {

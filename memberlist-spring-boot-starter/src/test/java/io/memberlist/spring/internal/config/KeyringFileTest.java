@@ -59,9 +59,8 @@ class KeyringFileTest {
   void theKeysOfTheFileAreTheRingTheFirstIsPrimary() throws IOException {
     Files.writeString(file, BOTH);
 
-    runner.run(
-        context ->
-            assertThat(context.getBean(Config.class).keyring().keys()).containsExactly(ONE, TWO));
+    runner.run(context ->
+        assertThat(context.getBean(Config.class).keyring().keys()).containsExactly(ONE, TWO));
   }
 
   @Test
@@ -74,12 +73,11 @@ class KeyringFileTest {
         .run(context -> assertThat(context.getBean(Config.class).keyring().size()).isEqualTo(2));
     runner
         .withPropertyValues("memberlist.encryption.keyring-file=" + missing)
-        .run(
-            context ->
-                assertThat(context.getStartupFailure())
-                    .rootCause()
-                    .hasMessageEndingWith(
-                        "file [%s] cannot be read: it does not exist.".formatted(missing)));
+        .run(context ->
+            assertThat(context.getStartupFailure())
+                .rootCause()
+                .hasMessageEndingWith(
+                    "file [%s] cannot be read: it does not exist.".formatted(missing)));
   }
 
   /** As editors and shells of Windows save it. */
@@ -88,9 +86,8 @@ class KeyringFileTest {
     for (var charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
       Files.writeString(file, "\ufeff" + BOTH.replace("\n", "\r\n"), charset);
 
-      runner.run(
-          context ->
-              assertThat(context.getBean(Config.class).keyring().keys()).containsExactly(ONE, TWO));
+      runner.run(context ->
+          assertThat(context.getBean(Config.class).keyring().keys()).containsExactly(ONE, TWO));
     }
   }
 
@@ -111,12 +108,11 @@ class KeyringFileTest {
   void theFileIsWrittenWhenTheKeysHaveChanged() throws IOException {
     Files.writeString(file, "[\"ZmVkY2JhOTg3NjU0MzIxMA==\"]");
 
-    runner.run(
-        context -> {
-          var ring = context.getBean(Config.class).keyring();
-          ring.add(ONE);
-          ring.use(ONE);
-        });
+    runner.run(context -> {
+      var ring = context.getBean(Config.class).keyring();
+      ring.add(ONE);
+      ring.use(ONE);
+    });
 
     assertThat(file).content().isEqualTo(BOTH);
     assertThat(folder).isDirectoryNotContaining(path -> !path.equals(file));
@@ -164,12 +160,11 @@ class KeyringFileTest {
           default -> runner;
         };
 
-    first.run(
-        context -> {
-          var ring = context.getBean(Memberlist.class).keyring().orElseThrow();
-          ring.use(TWO);
-          ring.remove(ONE);
-        });
+    first.run(context -> {
+      var ring = context.getBean(Memberlist.class).keyring().orElseThrow();
+      ring.use(TWO);
+      ring.remove(ONE);
+    });
 
     runner.run(
         context -> assertThat(context.getBean(Config.class).keyring().keys()).containsExactly(TWO));
@@ -194,36 +189,33 @@ class KeyringFileTest {
   void aFileWithoutAnArrayOfKeysIsNone(String text) throws IOException {
     Files.writeString(file, text);
 
-    runner.run(
-        context ->
-            assertThat(context.getStartupFailure())
-                .rootCause()
-                .isInstanceOf(InvalidMemberlistKeyException.class)
-                .hasMessage(
-                    "The encryption key in 'memberlist.encryption.keyring-file' is not valid: URL [file:%s] is not a JSON array of keys in base64."
-                        .formatted(file.toString().replace(File.separatorChar, '/'))));
+    runner.run(context ->
+        assertThat(context.getStartupFailure())
+            .rootCause()
+            .isInstanceOf(InvalidMemberlistKeyException.class)
+            .hasMessage(
+                "The encryption key in 'memberlist.encryption.keyring-file' is not valid: URL [file:%s] is not a JSON array of keys in base64."
+                    .formatted(file.toString().replace(File.separatorChar, '/'))));
   }
 
   @Test
   void aKeyOfTheFileIsNamedByItsPlace() throws IOException {
     Files.writeString(file, "[\"MDEyMzQ1Njc4OWFiY2RlZg==\", \"c2hvcnQ=\"]");
 
-    runner.run(
-        context ->
-            assertThat(context.getStartupFailure())
-                .rootCause()
-                .hasMessageContaining("'memberlist.encryption.keyring-file[1]'")
-                .hasMessageContaining("it decodes to 5 bytes"));
+    runner.run(context ->
+        assertThat(context.getStartupFailure())
+            .rootCause()
+            .hasMessageContaining("'memberlist.encryption.keyring-file[1]'")
+            .hasMessageContaining("it decodes to 5 bytes"));
   }
 
   @Test
   void aFileThatIsNotThereIsSaid() {
-    runner.run(
-        context ->
-            assertThat(context.getStartupFailure())
-                .rootCause()
-                .isInstanceOf(InvalidMemberlistKeyException.class)
-                .hasMessageEndingWith("keyring.json] cannot be read: it does not exist."));
+    runner.run(context ->
+        assertThat(context.getStartupFailure())
+            .rootCause()
+            .isInstanceOf(InvalidMemberlistKeyException.class)
+            .hasMessageEndingWith("keyring.json] cannot be read: it does not exist."));
   }
 
   @Test
@@ -232,13 +224,12 @@ class KeyringFileTest {
 
     runner
         .withPropertyValues("memberlist.secret-key=MDEyMzQ1Njc4OWFiY2RlZg==")
-        .run(
-            context ->
-                assertThat(context.getStartupFailure())
-                    .rootCause()
-                    .isInstanceOf(InvalidMemberlistPropertyException.class)
-                    .hasMessageContaining(
-                        "keyring-file = (hidden): cannot be combined with memberlist.secret-key"
-                            + " or memberlist.encryption.keys"));
+        .run(context ->
+            assertThat(context.getStartupFailure())
+                .rootCause()
+                .isInstanceOf(InvalidMemberlistPropertyException.class)
+                .hasMessageContaining(
+                    "keyring-file = (hidden): cannot be combined with memberlist.secret-key"
+                        + " or memberlist.encryption.keys"));
   }
 }

@@ -37,9 +37,8 @@ class NodeNamesTest {
   void theContextUsesTheNameThatTheSystemHasWithoutLookingItUp() {
     Nodes.runner()
         .withPropertyValues("memberlist.auto-startup=false", "memberlist.bind-port=7999")
-        .run(
-            context ->
-                assertThat(context.getBean(Config.class).name())
-                    .isEqualTo(Config.lan().build().name() + "-7999"));
+        .run(context ->
+            assertThat(context.getBean(Config.class).name())
+                .isEqualTo(Config.lan().build().name() + "-7999"));
   }
 }

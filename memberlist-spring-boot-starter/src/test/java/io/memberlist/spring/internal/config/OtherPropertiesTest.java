@@ -28,12 +28,11 @@ class OtherPropertiesTest {
                 MemberlistCacheEvictionAutoConfiguration.class,
                 MemberlistCoordinatorAutoConfiguration.class))
         .withPropertyValues(properties)
-        .run(
-            context -> {
-              var cause = NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure());
-              assertThat(cause).isInstanceOf(InvalidMemberlistPropertyException.class);
-              found.addAll(((InvalidMemberlistPropertyException) cause).getViolations());
-            });
+        .run(context -> {
+          var cause = NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure());
+          assertThat(cause).isInstanceOf(InvalidMemberlistPropertyException.class);
+          found.addAll(((InvalidMemberlistPropertyException) cause).getViolations());
+        });
     return found;
   }
 

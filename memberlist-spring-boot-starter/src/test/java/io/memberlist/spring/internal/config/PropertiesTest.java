@@ -87,26 +87,23 @@ public class PropertiesTest {
     var properties = new ArrayList<String>();
     var expected = new LinkedHashMap<String, String>();
     samples()
-        .forEach(
-            (setting, value) -> {
-              properties.add(PropertyNames.of(setting) + "=" + value[0]);
-              expected.put(setting, value[1]);
-            });
+        .forEach((setting, value) -> {
+          properties.add(PropertyNames.of(setting) + "=" + value[0]);
+          expected.put(setting, value[1]);
+        });
     properties.add("memberlist.metric-labels.region=eu");
     expected.put("metricLabels", "region=eu");
     assertThat(expected.keySet()).containsExactlyInAnyOrderElementsOf(Config.settings());
 
     runner
         .withPropertyValues(properties.toArray(String[]::new))
-        .run(
-            context -> {
-              var actual = settings(context.getBean(Config.class));
-              assertThat(actual).containsAllEntriesOf(expected);
-              var defaults = settings(Config.lan().name("default").withImprovements().build());
-              expected.forEach(
-                  (setting, value) ->
-                      assertThat(defaults).as(setting).doesNotContainEntry(setting, value));
-            });
+        .run(context -> {
+          var actual = settings(context.getBean(Config.class));
+          assertThat(actual).containsAllEntriesOf(expected);
+          var defaults = settings(Config.lan().name("default").withImprovements().build());
+          expected.forEach((setting, value) ->
+              assertThat(defaults).as(setting).doesNotContainEntry(setting, value));
+        });
   }
 
   @ParameterizedTest
@@ -125,22 +122,20 @@ public class PropertiesTest {
     runner
         .withPropertyValues(
             "memberlist.trusted-network=true", "memberlist.preset=" + preset, "memberlist.name=n")
-        .run(
-            context ->
-                assertThat(settings(context.getBean(Config.class)))
-                    .containsExactlyInAnyOrderEntriesOf(expected));
+        .run(context ->
+            assertThat(settings(context.getBean(Config.class)))
+                .containsExactlyInAnyOrderEntriesOf(expected));
   }
 
   @Test
   void anExplicitValueWinsOverEveryPresetEvenIfItIsAnothersDefault() {
     runner
         .withPropertyValues("memberlist.preset=wan", "memberlist.suspicion-mult=4")
-        .run(
-            context -> {
-              var config = context.getBean(Config.class);
-              assertThat(config.suspicionMult()).isEqualTo(4);
-              assertThat(config.gossipNodes()).isEqualTo(4);
-            });
+        .run(context -> {
+          var config = context.getBean(Config.class);
+          assertThat(config.suspicionMult()).isEqualTo(4);
+          assertThat(config.gossipNodes()).isEqualTo(4);
+        });
   }
 
   @Test
@@ -148,12 +143,11 @@ public class PropertiesTest {
     runner
         .withSystemProperties("memberlist.bindPort=7123")
         .withPropertyValues("memberlist.SUSPICION_MULT=9")
-        .run(
-            context -> {
-              var config = context.getBean(Config.class);
-              assertThat(config.bindPort()).isEqualTo(7123);
-              assertThat(config.suspicionMult()).isEqualTo(9);
-            });
+        .run(context -> {
+          var config = context.getBean(Config.class);
+          assertThat(config.bindPort()).isEqualTo(7123);
+          assertThat(config.suspicionMult()).isEqualTo(9);
+        });
   }
 
   @ParameterizedTest
@@ -161,10 +155,9 @@ public class PropertiesTest {
   void aPlainNumberOfADurationMeansMilliseconds(String text, long millis) {
     runner
         .withPropertyValues("memberlist.gossip-interval=" + text)
-        .run(
-            context ->
-                assertThat(context.getBean(Config.class).gossipInterval())
-                    .isEqualTo(Duration.ofMillis(millis)));
+        .run(context ->
+            assertThat(context.getBean(Config.class).gossipInterval())
+                .isEqualTo(Duration.ofMillis(millis)));
   }
 
   @ParameterizedTest
@@ -179,16 +172,15 @@ public class PropertiesTest {
   void keysAreTextsThatNoTextOfTheContextRepeats() {
     runner
         .withPropertyValues("memberlist.secret-key=" + KEY, "memberlist.encryption.keys=" + KEY)
-        .run(
-            context -> {
-              var properties = context.getBean(MemberlistProperties.class);
-              assertThat(properties.getSecretKey()).isEqualTo(KEY);
-              assertThat(properties.toString()).doesNotContain(KEY);
-              assertThat(properties.getEncryption().toString()).doesNotContain(KEY);
-              assertThat(context.getBean(MemberlistConnectionDetails.class).toString())
-                  .doesNotContain(KEY);
-              assertThat(context.getBean(Config.class).toString()).doesNotContain(KEY);
-            });
+        .run(context -> {
+          var properties = context.getBean(MemberlistProperties.class);
+          assertThat(properties.getSecretKey()).isEqualTo(KEY);
+          assertThat(properties.toString()).doesNotContain(KEY);
+          assertThat(properties.getEncryption().toString()).doesNotContain(KEY);
+          assertThat(context.getBean(MemberlistConnectionDetails.class).toString())
+              .doesNotContain(KEY);
+          assertThat(context.getBean(Config.class).toString()).doesNotContain(KEY);
+        });
   }
 
   public static Map<String, String> settings(Config config) {

@@ -278,10 +278,9 @@ class PropertyAdviceTest {
 
     // the advice comes beside the start
     await()
-        .untilAsserted(
-            () ->
-                assertThat(said(output))
-                    .filteredOn(line -> line.startsWith("Unknown property memberlist.seeds"))
-                    .hasSize(1));
+        .untilAsserted(() ->
+            assertThat(said(output))
+                .filteredOn(line -> line.startsWith("Unknown property memberlist.seeds"))
+                .hasSize(1));
   }
 }

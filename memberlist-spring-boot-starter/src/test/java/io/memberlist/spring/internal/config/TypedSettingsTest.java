@@ -34,17 +34,16 @@ class TypedSettingsTest {
 
   private static List<Violation> violations(ApplicationContextRunner runner) {
     var found = new ArrayList<Violation>();
-    runner.run(
-        context -> {
-          assertThat(context.getStartupFailure())
-              .rootCause()
-              .isInstanceOf(InvalidMemberlistPropertyException.class);
-          var cause = context.getStartupFailure();
-          while (!(cause instanceof InvalidMemberlistPropertyException invalid)) {
-            cause = cause.getCause();
-          }
-          found.addAll(invalid.getViolations());
-        });
+    runner.run(context -> {
+      assertThat(context.getStartupFailure())
+          .rootCause()
+          .isInstanceOf(InvalidMemberlistPropertyException.class);
+      var cause = context.getStartupFailure();
+      while (!(cause instanceof InvalidMemberlistPropertyException invalid)) {
+        cause = cause.getCause();
+      }
+      found.addAll(invalid.getViolations());
+    });
     return found;
   }
 
@@ -61,9 +60,8 @@ class TypedSettingsTest {
   void seedsMayHaveAnythingBetweenThem(String text) {
     runner
         .withPropertyValues("memberlist.join.seeds=" + text)
-        .run(
-            context ->
-                assertThat(context.getBean(Seeds.class).get()).containsExactly("a:7946", "b:7946"));
+        .run(context ->
+            assertThat(context.getBean(Seeds.class).get()).containsExactly("a:7946", "b:7946"));
   }
 
   @Test
@@ -71,15 +69,13 @@ class TypedSettingsTest {
   void aMalformedSeedAmongGoodOnesIsSkippedWithOneWarning(CapturedOutput output) {
     runner
         .withPropertyValues("memberlist.join.seeds=a:7946,127.0.0.1:79460,b:7946")
-        .run(
-            context -> {
-              assertThat(context.getBean(Seeds.class).get()).containsExactly("a:7946", "b:7946");
-              assertThat(context.getBean(Seeds.class).configured())
-                  .containsExactly("a:7946", "b:7946");
-              assertThat(output.getAll())
-                  .containsOnlyOnce(
-                      "Ignoring the seed memberlist.join.seeds[1] = 127.0.0.1:79460, which has no port within 0..65535");
-            });
+        .run(context -> {
+          assertThat(context.getBean(Seeds.class).get()).containsExactly("a:7946", "b:7946");
+          assertThat(context.getBean(Seeds.class).configured()).containsExactly("a:7946", "b:7946");
+          assertThat(output.getAll())
+              .containsOnlyOnce(
+                  "Ignoring the seed memberlist.join.seeds[1] = 127.0.0.1:79460, which has no port within 0..65535");
+        });
   }
 
   @Test
@@ -103,15 +99,14 @@ class TypedSettingsTest {
             "memberlist.bind-addr=[::1]",
             "memberlist.advertise-addr=\"10.0.0.7\"",
             "memberlist.cidrs-allowed=10.0.0.0/8; fd00::/8,")
-        .run(
-            context -> {
-              var config = context.getBean(Config.class);
-              assertThat(config.name()).isEqualTo("orders-1");
-              assertThat(config.label()).isEqualTo("prod");
-              assertThat(config.bindAddr()).isEqualTo("::1");
-              assertThat(config.advertiseAddr()).isEqualTo("10.0.0.7");
-              assertThat(config.cidrsAllowed()).containsExactly("10.0.0.0/8", "fd00::/8");
-            });
+        .run(context -> {
+          var config = context.getBean(Config.class);
+          assertThat(config.name()).isEqualTo("orders-1");
+          assertThat(config.label()).isEqualTo("prod");
+          assertThat(config.bindAddr()).isEqualTo("::1");
+          assertThat(config.advertiseAddr()).isEqualTo("10.0.0.7");
+          assertThat(config.cidrsAllowed()).containsExactly("10.0.0.0/8", "fd00::/8");
+        });
   }
 
   /** As Docker Compose makes of {@code MEMBERLIST_LABEL: ${LABEL:-}}. */
@@ -130,13 +125,12 @@ class TypedSettingsTest {
             "memberlist.join.seeds=",
             "memberlist.join.timeout=",
             "memberlist.rejoin.peers-file=")
-        .run(
-            context -> {
-              var config = context.getBean(Config.class);
-              assertThat(config.bindAddr()).isEqualTo("0.0.0.0");
-              assertThat(config.advertiseAddr()).isNull();
-              assertThat(context.getBean(Seeds.class).get()).isEmpty();
-            });
+        .run(context -> {
+          var config = context.getBean(Config.class);
+          assertThat(config.bindAddr()).isEqualTo("0.0.0.0");
+          assertThat(config.advertiseAddr()).isNull();
+          assertThat(context.getBean(Seeds.class).get()).isEmpty();
+        });
   }
 
   @Test
@@ -158,14 +152,13 @@ class TypedSettingsTest {
   void anEmptySecretNeverMeansNoEncryption(String property, String value) {
     runner
         .withPropertyValues(property + "=" + value)
-        .run(
-            context ->
-                assertThat(context.getStartupFailure())
-                    .rootCause()
-                    .isInstanceOf(InvalidMemberlistKeyException.class)
-                    .hasMessage(
-                        "The encryption key in '%s' is not valid: it is set but empty. Remove it to disable encryption."
-                            .formatted(property)));
+        .run(context ->
+            assertThat(context.getStartupFailure())
+                .rootCause()
+                .isInstanceOf(InvalidMemberlistKeyException.class)
+                .hasMessage(
+                    "The encryption key in '%s' is not valid: it is set but empty. Remove it to disable encryption."
+                        .formatted(property)));
   }
 
   @Test
@@ -185,10 +178,9 @@ class TypedSettingsTest {
   void aKeyIsReadAsItIsKept(String text) {
     runner
         .withPropertyValues("memberlist.secret-key=" + text)
-        .run(
-            context ->
-                assertThat(context.getBean(Config.class).keyring().keys())
-                    .containsExactly(Keyring.parseKey(KEY)));
+        .run(context ->
+            assertThat(context.getBean(Config.class).keyring().keys())
+                .containsExactly(Keyring.parseKey(KEY)));
   }
 
   @Test
@@ -216,10 +208,8 @@ class TypedSettingsTest {
         .run(context -> assertThat(context.containsBean("memberlist")).isEqualTo(on));
     runner
         .withPropertyValues("memberlist.events.enabled=" + text)
-        .run(
-            context ->
-                assertThat(context.getBeansOfType(MemberlistEventPublisher.class))
-                    .hasSize(on ? 1 : 0));
+        .run(context ->
+            assertThat(context.getBeansOfType(MemberlistEventPublisher.class)).hasSize(on ? 1 : 0));
   }
 
   @Test

@@ -169,27 +169,24 @@ class AnnouncementTest {
   void theActuatorsSchemeIsAnnouncedWhereItDiffers(String web, String actuator, String scheme) {
     runner
         .withPropertyValues("local.management.port=81", web, actuator)
-        .run(
-            context ->
-                assertThat(instance(context).getMetadata().get("management.scheme"))
-                    .isEqualTo(scheme));
+        .run(context ->
+            assertThat(instance(context).getMetadata().get("management.scheme")).isEqualTo(scheme));
   }
 
   @Test
   void tagsThatFillAllRoomStillStart(CapturedOutput log) {
     var secure = runner.withPropertyValues("local.management.port=81", "server.ssl.bundle=web");
-    secure.run(
-        first -> {
-          var full = new HashMap<>(tags(first));
-          full.put("big", "");
-          while (Tags.encode(full).length < 512) {
-            full.merge("big", "x", String::concat);
-          }
-          secure
-              .withPropertyValues(
-                  "management.server.ssl.enabled=false", "memberlist.tags.big=" + full.get("big"))
-              .run(second -> assertThat(tags(second)).containsKey("big"));
-        });
+    secure.run(first -> {
+      var full = new HashMap<>(tags(first));
+      full.put("big", "");
+      while (Tags.encode(full).length < 512) {
+        full.merge("big", "x", String::concat);
+      }
+      secure
+          .withPropertyValues(
+              "management.server.ssl.enabled=false", "memberlist.tags.big=" + full.get("big"))
+          .run(second -> assertThat(tags(second)).containsKey("big"));
+    });
 
     assertThat(log.getAll()).containsOnlyOnce("Tag 'boot.mgmt.scheme' is not announced");
   }
@@ -199,23 +196,22 @@ class AnnouncementTest {
   void aTagThatIsTooLongHidesNoLaterChangeOfReadiness(boolean updates, CapturedOutput log) {
     runner
         .withPropertyValues("memberlist.tags.tenants=few")
-        .run(
-            context -> {
-              ready(context);
-              await().until(() -> !tags(context).containsKey("boot.up"));
-              var node = context.getBean(Memberlist.class);
-              context.getBean(NodeTags.class).put("tenants", "x".repeat(600));
-              if (updates) {
-                assertThatThrownBy(() -> node.updateNode(Duration.ZERO))
-                    .isInstanceOf(NodeMetadataException.class);
-              }
+        .run(context -> {
+          ready(context);
+          await().until(() -> !tags(context).containsKey("boot.up"));
+          var node = context.getBean(Memberlist.class);
+          context.getBean(NodeTags.class).put("tenants", "x".repeat(600));
+          if (updates) {
+            assertThatThrownBy(() -> node.updateNode(Duration.ZERO))
+                .isInstanceOf(NodeMetadataException.class);
+          }
 
-              AvailabilityChangeEvent.publish(
-                  context.getSourceApplicationContext(), ReadinessState.REFUSING_TRAFFIC);
+          AvailabilityChangeEvent.publish(
+              context.getSourceApplicationContext(), ReadinessState.REFUSING_TRAFFIC);
 
-              await().until(() -> tags(context).containsKey("boot.up"));
-              assertThat(tags(context)).containsEntry("tenants", "few");
-            });
+          await().until(() -> tags(context).containsKey("boot.up"));
+          assertThat(tags(context)).containsEntry("tenants", "few");
+        });
 
     assertThat(log.getAll().lines().filter(line -> line.contains("tags are undone")))
         .hasSize(updates ? 0 : 1);
@@ -225,18 +221,17 @@ class AnnouncementTest {
   void aTagWithoutValueIsRefusedAtOnceButOneThatIsTooLongMayStillGetRoom() {
     runner
         .withPropertyValues("memberlist.tags.old=" + "x".repeat(300))
-        .run(
-            context -> {
-              var tags = context.getBean(NodeTags.class);
-              assertThatThrownBy(() -> tags.put("tenants", null))
-                  .hasMessageContainingAll("'tenants'", "remove");
+        .run(context -> {
+          var tags = context.getBean(NodeTags.class);
+          assertThatThrownBy(() -> tags.put("tenants", null))
+              .hasMessageContainingAll("'tenants'", "remove");
 
-              tags.put("new", "y".repeat(300));
-              tags.remove("old");
-              context.getBean(Memberlist.class).updateNode(Duration.ZERO);
+          tags.put("new", "y".repeat(300));
+          tags.remove("old");
+          context.getBean(Memberlist.class).updateNode(Duration.ZERO);
 
-              assertThat(tags(context)).containsKey("new").doesNotContainKeys("old", "tenants");
-            });
+          assertThat(tags(context)).containsKey("new").doesNotContainKeys("old", "tenants");
+        });
   }
 
   @Test
@@ -244,29 +239,26 @@ class AnnouncementTest {
     var source = new HashMap<String, Object>();
     source.putAll(Map.of("memberlist.tags.version", "1", "memberlist.tags.old", "x"));
     runner
-        .withInitializer(
-            context ->
-                context
-                    .getEnvironment()
-                    .getPropertySources()
-                    .addFirst(new MapPropertySource("refreshed", source)))
-        .run(
-            context -> {
-              context.getBean(NodeTags.class).put("from-code", "kept");
-              source.remove("memberlist.tags.old");
-              source.putAll(
-                  Map.of("memberlist.tags.version", "2", "memberlist.discovery.zone", "b"));
-              context.publishEvent(new EnvironmentChangeEvent(Set.of()));
-              var expected = Map.of("version", "2", "zone", "b", "from-code", "kept");
-              await().until(() -> instance(context).getMetadata().equals(expected));
+        .withInitializer(context ->
+            context
+                .getEnvironment()
+                .getPropertySources()
+                .addFirst(new MapPropertySource("refreshed", source)))
+        .run(context -> {
+          context.getBean(NodeTags.class).put("from-code", "kept");
+          source.remove("memberlist.tags.old");
+          source.putAll(Map.of("memberlist.tags.version", "2", "memberlist.discovery.zone", "b"));
+          context.publishEvent(new EnvironmentChangeEvent(Set.of()));
+          var expected = Map.of("version", "2", "zone", "b", "from-code", "kept");
+          await().until(() -> instance(context).getMetadata().equals(expected));
 
-              source.put("memberlist.tags.version", "3".repeat(512));
-              source.put("memberlist.discovery.zone", "c".repeat(512));
-              context.publishEvent(new EnvironmentChangeEvent(Set.of()));
-              assertThat(context.getBean(NodeTags.class).all()).containsAllEntriesOf(expected);
-              assertThat(log.getAll())
-                  .contains("'memberlist.tags' are ignored", "'memberlist.discovery' is not");
-            });
+          source.put("memberlist.tags.version", "3".repeat(512));
+          source.put("memberlist.discovery.zone", "c".repeat(512));
+          context.publishEvent(new EnvironmentChangeEvent(Set.of()));
+          assertThat(context.getBean(NodeTags.class).all()).containsAllEntriesOf(expected);
+          assertThat(log.getAll())
+              .contains("'memberlist.tags' are ignored", "'memberlist.discovery' is not");
+        });
   }
 
   /** Answers as Eureka's registry does. */
@@ -292,23 +284,22 @@ class AnnouncementTest {
     runner
         .withConfiguration(AutoConfigurations.of(LateRegistry.class))
         .withBean(Supplied.class, () -> new Supplied(server, registration))
-        .run(
-            context -> {
-              ready(context);
-              var ours = context.getBean(MemberlistServiceRegistry.class);
-              var own = context.getBean(MemberlistRegistration.class);
-              assertThat(tags(context)).containsEntry("boot.alias", "192.0.2.1:80");
+        .run(context -> {
+          ready(context);
+          var ours = context.getBean(MemberlistServiceRegistry.class);
+          var own = context.getBean(MemberlistRegistration.class);
+          assertThat(tags(context)).containsEntry("boot.alias", "192.0.2.1:80");
 
-              context.getBean(LikeEureka.class).setStatus(registration, "OUT_OF_SERVICE");
-              assertThat(ours.<String>getStatus(own)).isEqualTo("OUT_OF_SERVICE");
+          context.getBean(LikeEureka.class).setStatus(registration, "OUT_OF_SERVICE");
+          assertThat(ours.<String>getStatus(own)).isEqualTo("OUT_OF_SERVICE");
 
-              server.setStatus(registration, "CANCEL_OVERRIDE");
-              context.publishEvent(new HeartbeatEvent(server, 1));
-              assertThat(ours.<String>getStatus(own)).isEqualTo("UP");
+          server.setStatus(registration, "CANCEL_OVERRIDE");
+          context.publishEvent(new HeartbeatEvent(server, 1));
+          assertThat(ours.<String>getStatus(own)).isEqualTo("UP");
 
-              ours.setStatus(own, "OUT_OF_SERVICE");
-              assertThat(server.override).isEqualTo("OUT_OF_SERVICE");
-            });
+          ours.setStatus(own, "OUT_OF_SERVICE");
+          assertThat(server.override).isEqualTo("OUT_OF_SERVICE");
+        });
   }
 
   record Supplied(LikeEureka registry, OtherRegistration registration) {}

@@ -50,19 +50,17 @@ class HeartbeatsTest {
   void aListenerInTheParentContextReceivesThem() {
     new ApplicationContextRunner()
         .withBean(Listener.class, Listener::new)
-        .run(
-            parent ->
-                runner
-                    .withParent(parent.getSourceApplicationContext())
-                    .run(this::startAndAwaitHeartbeat));
+        .run(parent ->
+            runner
+                .withParent(parent.getSourceApplicationContext())
+                .run(this::startAndAwaitHeartbeat));
   }
 
   @Test
   void aListenerAddedAfterTheRefreshReceivesThem() {
-    runner.run(
-        context -> {
-          context.addApplicationListener(new Listener());
-          startAndAwaitHeartbeat(context);
-        });
+    runner.run(context -> {
+      context.addApplicationListener(new Listener());
+      startAndAwaitHeartbeat(context);
+    });
   }
 }

@@ -55,12 +55,11 @@ class LoadBalancerBenchmark {
 
   private static RestClient.Builder withoutNetwork() {
     return RestClient.builder()
-        .requestFactory(
-            (uri, method) -> {
-              var request = new MockClientHttpRequest(method, uri);
-              request.setResponse(new MockClientHttpResponse());
-              return request;
-            });
+        .requestFactory((uri, method) -> {
+          var request = new MockClientHttpRequest(method, uri);
+          request.setResponse(new MockClientHttpResponse());
+          return request;
+        });
   }
 
   @Test

@@ -176,16 +176,15 @@ class LoadBalancerTest {
 
     await()
         .ignoreExceptions()
-        .until(
-            () ->
-                "one"
-                    .equals(
-                        client
-                            .get()
-                            .uri("http://stock/whoami")
-                            .retrieve()
-                            .bodyToMono(String.class)
-                            .block()));
+        .until(() ->
+            "one"
+                .equals(
+                    client
+                        .get()
+                        .uri("http://stock/whoami")
+                        .retrieve()
+                        .bodyToMono(String.class)
+                        .block()));
   }
 
   @Tag("long")

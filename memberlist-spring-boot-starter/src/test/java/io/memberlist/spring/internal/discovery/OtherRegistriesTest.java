@@ -96,12 +96,11 @@ class OtherRegistriesTest {
             "spring.cloud.loadbalancer.cache.enabled=false",
             "spring.cloud.loadbalancer.clients.plain.configurations=Default",
             "spring.cloud.loadbalancer.clients.near.configurations=Zone-Preference")
-        .run(
-            context -> {
-              assertThat(called(context, "stock")).hasSize(1);
-              assertThat(called(context, "plain")).containsExactly(1, 2, 3);
-              assertThat(called(context, "near")).containsExactly(2, 3);
-            });
+        .run(context -> {
+          assertThat(called(context, "stock")).hasSize(1);
+          assertThat(called(context, "plain")).containsExactly(1, 2, 3);
+          assertThat(called(context, "near")).containsExactly(2, 3);
+        });
     assertThat(log.getAll()).doesNotContain("LoadBalancerCacheManager not available");
   }
 
@@ -176,12 +175,10 @@ class OtherRegistriesTest {
             ServiceRegistryAutoConfiguration.class);
     runner
         .withConfiguration(all)
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed().hasSingleBean(MemberlistRegistration.class);
-              assertThat(context.getBean(Registration.class)).isInstanceOf(OtherRegistration.class);
-              assertThat(context.getBean(ServiceRegistry.class))
-                  .isInstanceOf(NoServiceRegistry.class);
-            });
+        .run(context -> {
+          assertThat(context).hasNotFailed().hasSingleBean(MemberlistRegistration.class);
+          assertThat(context.getBean(Registration.class)).isInstanceOf(OtherRegistration.class);
+          assertThat(context.getBean(ServiceRegistry.class)).isInstanceOf(NoServiceRegistry.class);
+        });
   }
 }

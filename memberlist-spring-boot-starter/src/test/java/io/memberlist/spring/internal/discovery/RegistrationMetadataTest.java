@@ -62,108 +62,97 @@ class RegistrationMetadataTest {
   void anEntryFromBeforeTheStartIsAnnouncedAndALargeOneFailsNothing(CapturedOutput log) {
     runner
         .withBean(Library.class)
-        .run(
-            context -> {
-              assertThat(announced(context))
-                  .containsEntry("grpc-port", "9090")
-                  .doesNotContainKey("schema");
-              assertThat(metadata(context)).containsOnly(entry("grpc-port", "9090"));
-              assertThat(log.getAll()).containsOnlyOnce("Tag 'schema' is not announced");
-            });
+        .run(context -> {
+          assertThat(announced(context))
+              .containsEntry("grpc-port", "9090")
+              .doesNotContainKey("schema");
+          assertThat(metadata(context)).containsOnly(entry("grpc-port", "9090"));
+          assertThat(log.getAll()).containsOnlyOnce("Tag 'schema' is not announced");
+        });
   }
 
   @Test
   void changesReachOtherMembersWithoutAFurtherCall() {
-    runner.run(
-        context -> {
-          try (var peers = new Peers()) {
-            var peer =
-                peers.join("peer", context.getBean(Memberlist.class).localNode().addressText());
-            var metadata = metadata(context);
+    runner.run(context -> {
+      try (var peers = new Peers()) {
+        var peer = peers.join("peer", context.getBean(Memberlist.class).localNode().addressText());
+        var metadata = metadata(context);
 
-            assertThat(metadata.put("version", "2")).isNull();
+        assertThat(metadata.put("version", "2")).isNull();
 
-            assertThat(metadata).containsOnly(entry("version", "2"));
-            await()
-                .until(() -> "2".equals(peer.node("stock-1").orElseThrow().tags().get("version")));
-            assertThat(metadata.remove("version")).isEqualTo("2");
-            await().until(() -> !peer.node("stock-1").orElseThrow().tags().containsKey("version"));
-          }
-        });
+        assertThat(metadata).containsOnly(entry("version", "2"));
+        await().until(() -> "2".equals(peer.node("stock-1").orElseThrow().tags().get("version")));
+        assertThat(metadata.remove("version")).isEqualTo("2");
+        await().until(() -> !peer.node("stock-1").orElseThrow().tags().containsKey("version"));
+      }
+    });
   }
 
   @Test
   void theLatestChangeOfANameWins() {
     runner
         .withPropertyValues("memberlist.tags.role=web", "memberlist.discovery.zone=east")
-        .run(
-            context -> {
-              var metadata = metadata(context);
-              var tags = context.getBean(AnnouncedTags.class);
-              metadata.putAll(Map.of("role", "worker", "zone", "west"));
-              await()
-                  .untilAsserted(
-                      () ->
-                          assertThat(announced(context))
-                              .contains(entry("role", "worker"), entry("zone", "west")));
+        .run(context -> {
+          var metadata = metadata(context);
+          var tags = context.getBean(AnnouncedTags.class);
+          metadata.putAll(Map.of("role", "worker", "zone", "west"));
+          await()
+              .untilAsserted(() ->
+                  assertThat(announced(context))
+                      .contains(entry("role", "worker"), entry("zone", "west")));
 
-              tags.put("role", "batch");
-              assertThat(metadata).containsEntry("role", "batch");
+          tags.put("role", "batch");
+          assertThat(metadata).containsEntry("role", "batch");
 
-              metadata.put("role", "worker");
-              tags.reconfigure(Map.of("role", "refreshed"));
-              assertThat(metadata).containsOnly(entry("role", "refreshed"), entry("zone", "west"));
-            });
+          metadata.put("role", "worker");
+          tags.reconfigure(Map.of("role", "refreshed"));
+          assertThat(metadata).containsOnly(entry("role", "refreshed"), entry("zone", "west"));
+        });
   }
 
   @Test
   void theViewsOfTheMapWriteThrough() {
     runner
         .withPropertyValues("memberlist.tags.role=web", "memberlist.tags.rack=r7")
-        .run(
-            context -> {
-              metadata(context).replaceAll((name, value) -> value + "!");
-              await()
-                  .untilAsserted(
-                      () ->
-                          assertThat(announced(context))
-                              .contains(entry("role", "web!"), entry("rack", "r7!")));
+        .run(context -> {
+          metadata(context).replaceAll((name, value) -> value + "!");
+          await()
+              .untilAsserted(() ->
+                  assertThat(announced(context))
+                      .contains(entry("role", "web!"), entry("rack", "r7!")));
 
-              metadata(context).clear();
-              await()
-                  .untilAsserted(
-                      () ->
-                          assertThat(announced(context))
-                              .doesNotContainKeys("role", "rack")
-                              .containsKey("boot.port"));
-            });
+          metadata(context).clear();
+          await()
+              .untilAsserted(() ->
+                  assertThat(announced(context))
+                      .doesNotContainKeys("role", "rack")
+                      .containsKey("boot.port"));
+        });
   }
 
   @Test
   void entriesNeverDisplaceTheStartersTags() {
-    runner.run(
-        context -> {
-          AvailabilityChangeEvent.publish(
-              context.getSourceApplicationContext(), ReadinessState.ACCEPTING_TRAFFIC);
-          var metadata = metadata(context);
-          for (int i = 0; i < 200; i++) {
-            metadata.put(String.valueOf(i), "");
-          }
-          context.getBean(AnnouncedTags.class).announceIfRoom("boot.alias", "192.0.2.1:80");
-          metadata.remove("boot.alias");
+    runner.run(context -> {
+      AvailabilityChangeEvent.publish(
+          context.getSourceApplicationContext(), ReadinessState.ACCEPTING_TRAFFIC);
+      var metadata = metadata(context);
+      for (int i = 0; i < 200; i++) {
+        metadata.put(String.valueOf(i), "");
+      }
+      context.getBean(AnnouncedTags.class).announceIfRoom("boot.alias", "192.0.2.1:80");
+      metadata.remove("boot.alias");
 
-          AvailabilityChangeEvent.publish(
-              context.getSourceApplicationContext(), ReadinessState.REFUSING_TRAFFIC);
+      AvailabilityChangeEvent.publish(
+          context.getSourceApplicationContext(), ReadinessState.REFUSING_TRAFFIC);
 
-          await()
-              .untilAsserted(
-                  () ->
-                      assertThat(announced(context))
-                          .containsEntry("boot.up", "0")
-                          .containsKeys("boot.alias", "0"));
-          assertThatIllegalArgumentException()
-              .isThrownBy(() -> metadata.put("boot.port", "81"))
-              .withMessageContaining("reserved");
-        });
+      await()
+          .untilAsserted(() ->
+              assertThat(announced(context))
+                  .containsEntry("boot.up", "0")
+                  .containsKeys("boot.alias", "0"));
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> metadata.put("boot.port", "81"))
+          .withMessageContaining("reserved");
+    });
   }
 }

@@ -71,10 +71,9 @@ class UnhealthyInstancesTest {
   static void end() {
     application.close();
     await()
-        .until(
-            () ->
-                Thread.getAllStackTraces().keySet().stream()
-                    .noneMatch(thread -> thread.getName().endsWith("-readiness")));
+        .until(() ->
+            Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().endsWith("-readiness")));
   }
 
   private static LoadBalancerClient balancer() {
@@ -148,10 +147,9 @@ class UnhealthyInstancesTest {
 
     peer.shutdown();
     await()
-        .until(
-            () ->
-                application.memberlist().missing().stream()
-                    .anyMatch(node -> node.name().equals("silent")));
+        .until(() ->
+            application.memberlist().missing().stream()
+                .anyMatch(node -> node.name().equals("silent")));
 
     await().until(() -> balancer().choose("stock") != null);
     assertThat(instances().of("stock")).isEmpty();

@@ -25,11 +25,10 @@ class BusyChannelTest {
       await()
           .pollInterval(Duration.ofMillis(20))
           .atMost(Duration.ofMinutes(1))
-          .until(
-              () -> {
-                channel.send(new byte[9_000]);
-                return a.memberlist().statistics().get(Metric.CHANNEL_CONNECTIONS_REUSED) > 0;
-              });
+          .until(() -> {
+            channel.send(new byte[9_000]);
+            return a.memberlist().statistics().get(Metric.CHANNEL_CONNECTIONS_REUSED) > 0;
+          });
     }
   }
 }

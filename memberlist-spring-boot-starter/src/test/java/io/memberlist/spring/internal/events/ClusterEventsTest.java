@@ -159,28 +159,26 @@ class ClusterEventsTest {
         .hasMessageContaining("already open");
 
     patiently.until(() -> threadsOfPlain().stream().noneMatch(name -> name.contains("stream")));
-    patiently.untilAsserted(
-        () ->
-            assertThat(threadsOutsideTheReserve())
-                .filteredOn(thread -> !before.contains(thread))
-                .map(Thread::getName)
-                .filteredOn(name -> !name.startsWith("memberlist-plain-"))
-                .map(name -> name.replace("idle", "plain"))
-                .contains("memberlist-plain-core")
-                .containsExactlyInAnyOrderElementsOf(threadsOfPlain()));
+    patiently.untilAsserted(() ->
+        assertThat(threadsOutsideTheReserve())
+            .filteredOn(thread -> !before.contains(thread))
+            .map(Thread::getName)
+            .filteredOn(name -> !name.startsWith("memberlist-plain-"))
+            .map(name -> name.replace("idle", "plain"))
+            .contains("memberlist-plain-core")
+            .containsExactlyInAnyOrderElementsOf(threadsOfPlain()));
   }
 
   /** Leaves out the workers for streams that wait for a task, of which each node keeps a few. */
   private static List<Thread> threadsOutsideTheReserve() {
     var threads = new ArrayList<Thread>();
     Thread.getAllStackTraces()
-        .forEach(
-            (thread, stack) -> {
-              if (!thread.getName().contains("-stream-")
-                  || Stream.of(stack).noneMatch(frame -> frame.getMethodName().equals("getTask"))) {
-                threads.add(thread);
-              }
-            });
+        .forEach((thread, stack) -> {
+          if (!thread.getName().contains("-stream-")
+              || Stream.of(stack).noneMatch(frame -> frame.getMethodName().equals("getTask"))) {
+            threads.add(thread);
+          }
+        });
     return threads;
   }
 

@@ -93,15 +93,14 @@ class EarlyEventsTest {
               publisher.publish(note(1));
               publisher.to(other.node.localNode()).publish(note(2));
             })
-        .run(
-            context -> {
-              events.get().publish(note(3));
-              assertThat(ears.heard).isEmpty();
+        .run(context -> {
+          events.get().publish(note(3));
+          assertThat(ears.heard).isEmpty();
 
-              seeds.complete(List.of(seed));
+          seeds.complete(List.of(seed));
 
-              await().until(() -> other.heard().size() == 3 && ears.heard.size() == 2);
-            });
+          await().until(() -> other.heard().size() == 3 && ears.heard.size() == 2);
+        });
 
     assertThat(other.heard()).containsExactly(1, 2, 3);
     assertThat(ears.heard).containsExactly(1, 3);
@@ -170,17 +169,16 @@ class EarlyEventsTest {
             joining,
             Moment.START_OF_A_LIFECYCLE_BEAN,
             publisher -> publisher.publish(note(starts.incrementAndGet())))
-        .run(
-            context -> {
-              context.stop();
-              assertThat(context.getBean(Memberlist.class).status())
-                  .isEqualTo(Memberlist.Status.STOPPED);
-              assertThatIllegalStateException().isThrownBy(() -> events.get().publish(note(0)));
+        .run(context -> {
+          context.stop();
+          assertThat(context.getBean(Memberlist.class).status())
+              .isEqualTo(Memberlist.Status.STOPPED);
+          assertThatIllegalStateException().isThrownBy(() -> events.get().publish(note(0)));
 
-              context.start();
+          context.start();
 
-              await().until(() -> other.heard().contains(2));
-            });
+          await().until(() -> other.heard().contains(2));
+        });
   }
 
   @Test
@@ -189,25 +187,23 @@ class EarlyEventsTest {
             joining.withPropertyValues("memberlist.auto-startup=false"),
             Moment.POST_CONSTRUCT,
             publisher -> publisher.publish(note(1)))
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("memberlist.auto-startup=false"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("memberlist.auto-startup=false"));
   }
 
   @Test
   void aNodeThatWasStoppedByHandRefusesEvents() {
     publishing(joining, Moment.POST_CONSTRUCT, publisher -> publisher.publish(note(1)))
-        .run(
-            context -> {
-              context.getBean(Memberlist.class).shutdown();
+        .run(context -> {
+          context.getBean(Memberlist.class).shutdown();
 
-              assertThatIllegalStateException()
-                  .isThrownBy(() -> events.get().publish(note(2)))
-                  .withMessageContaining("not running");
-            });
+          assertThatIllegalStateException()
+              .isThrownBy(() -> events.get().publish(note(2)))
+              .withMessageContaining("not running");
+        });
   }
 }

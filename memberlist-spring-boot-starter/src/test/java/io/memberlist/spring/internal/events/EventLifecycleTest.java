@@ -154,11 +154,10 @@ public class EventLifecycleTest {
 
     runner
         .withBean(SeedProvider.class, () -> answersOnlyAtTheStop)
-        .run(
-            context -> {
-              lifecycle.set(context.getBean(MemberlistLifecycle.class));
-              context.getBean(ClusterEventPublisher.class).publish(note(1));
-            });
+        .run(context -> {
+          lifecycle.set(context.getBean(MemberlistLifecycle.class));
+          context.getBean(ClusterEventPublisher.class).publish(note(1));
+        });
 
     await().until(() -> other.heard().equals(List.of(1)));
   }
@@ -169,12 +168,11 @@ public class EventLifecycleTest {
 
     runner
         .withPropertyValues("memberlist.join.seeds=" + seed, "memberlist.label=wrong")
-        .run(
-            context -> {
-              events.set(context.getBean(ClusterEvents.class));
-              events.get().publish(note(1));
-              events.get().publish(note(2));
-            });
+        .run(context -> {
+          events.set(context.getBean(ClusterEvents.class));
+          events.get().publish(note(1));
+          events.get().publish(note(2));
+        });
 
     assertThat(events.get().counts().get(Outcome.UNSENT)).isEqualTo(2);
     assertThat(output).contains("stops without having joined", "2 cluster events");
@@ -195,11 +193,10 @@ public class EventLifecycleTest {
               await().until(() -> other.node.statistics().get(Metric.CHANNEL_BACKLOG) == 0);
               return ears;
             })
-        .run(
-            context -> {
-              await().until(() -> ears.heard.contains(2));
-              assertThat(ears.heard).containsExactlyInAnyOrder(1, 100, 2);
-            });
+        .run(context -> {
+          await().until(() -> ears.heard.contains(2));
+          assertThat(ears.heard).containsExactlyInAnyOrder(1, 100, 2);
+        });
   }
 
   @Test
@@ -212,18 +209,17 @@ public class EventLifecycleTest {
       }
     }
 
-    runner.run(
-        context -> {
-          var counts = context.getBean(ClusterEvents.class).counts();
-          other.node.join(List.of(context.getBean(Memberlist.class).localNode().addressText()));
-          other.events.publish(note(1));
-          await().until(() -> counts.get(Outcome.UNKNOWN) == 1);
+    runner.run(context -> {
+      var counts = context.getBean(ClusterEvents.class).counts();
+      other.node.join(List.of(context.getBean(Memberlist.class).localNode().addressText()));
+      other.events.publish(note(1));
+      await().until(() -> counts.get(Outcome.UNKNOWN) == 1);
 
-          context.addApplicationListener(new Late());
-          other.events.publish(note(2));
+      context.addApplicationListener(new Late());
+      other.events.publish(note(2));
 
-          await().until(() -> heard.equals(List.of(note(2))));
-        });
+      await().until(() -> heard.equals(List.of(note(2))));
+    });
   }
 
   @Test
@@ -233,14 +229,13 @@ public class EventLifecycleTest {
     runner
         .withPropertyValues(
             "memberlist.cluster-events.base-packages=" + Note.class.getPackageName())
-        .run(
-            context -> {
-              context.addApplicationListener(ApplicationListener.forPayload(heard::add));
-              other.node.join(List.of(context.getBean(Memberlist.class).localNode().addressText()));
-              other.events.publish(note(1));
+        .run(context -> {
+          context.addApplicationListener(ApplicationListener.forPayload(heard::add));
+          other.node.join(List.of(context.getBean(Memberlist.class).localNode().addressText()));
+          other.events.publish(note(1));
 
-              await().until(() -> heard.contains(note(1)));
-            });
+          await().until(() -> heard.contains(note(1)));
+        });
   }
 
   @Test
@@ -248,33 +243,30 @@ public class EventLifecycleTest {
     int limit = 768 * 1024;
     runner
         .withPropertyValues("memberlist.channels.backlog-bytes=1MB")
-        .run(
-            context -> {
-              var publisher = context.getBean(ClusterEventPublisher.class);
-              var largest = "x".repeat(limit - 68);
-              var transaction = new TransactionTemplate(new NoDatabase());
+        .run(context -> {
+          var publisher = context.getBean(ClusterEventPublisher.class);
+          var largest = "x".repeat(limit - 68);
+          var transaction = new TransactionTemplate(new NoDatabase());
 
-              publisher.publish(new Note(1, largest));
+          publisher.publish(new Note(1, largest));
 
-              assertThatThrownBy(
-                      () ->
-                          transaction.executeWithoutResult(
-                              status -> publisher.publish(new Note(1, largest + "x"))))
-                  .hasMessageContaining("takes %s bytes; at most %s", limit + 1, limit)
-                  .hasMessageContaining("memberlist.channels.backlog-bytes");
-            });
+          assertThatThrownBy(() ->
+                  transaction.executeWithoutResult(
+                      status -> publisher.publish(new Note(1, largest + "x"))))
+              .hasMessageContaining("takes %s bytes; at most %s", limit + 1, limit)
+              .hasMessageContaining("memberlist.channels.backlog-bytes");
+        });
   }
 
   @Test
   void aCodecBeanComesBeforeJackson() {
     withJackson
         .withBean(RecordClusterEventCodec.class)
-        .run(
-            context -> {
-              context.getBean(Memberlist.class).join(List.of(seed));
-              context.getBean(ClusterEventPublisher.class).publish(note(1));
+        .run(context -> {
+          context.getBean(Memberlist.class).join(List.of(seed));
+          context.getBean(ClusterEventPublisher.class).publish(note(1));
 
-              await().until(() -> other.heard().equals(List.of(1)));
-            });
+          await().until(() -> other.heard().equals(List.of(1)));
+        });
   }
 }

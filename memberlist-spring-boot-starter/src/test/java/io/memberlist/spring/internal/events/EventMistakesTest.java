@@ -83,17 +83,16 @@ class EventMistakesTest {
   void aTypeThatCannotBeReadBackIsNamedOnceWithItsRemedy(CapturedOutput output) {
     var filled = new Accessors();
     filled.id = "7";
-    runner.run(
-        context -> {
-          var publisher = context.getBean(ClusterEventPublisher.class);
-          publisher.publish(new Accessors());
-          for (int i = 0; i < 2; i++) {
-            publisher.publish(filled);
-            publisher.publish(new Constructors(1, 2));
-            publisher.publish(new Nested(List.of(filled)));
-            publisher.publish(new Sound("7", List.of(1), "secret"));
-          }
-        });
+    runner.run(context -> {
+      var publisher = context.getBean(ClusterEventPublisher.class);
+      publisher.publish(new Accessors());
+      for (int i = 0; i < 2; i++) {
+        publisher.publish(filled);
+        publisher.publish(new Constructors(1, 2));
+        publisher.publish(new Nested(List.of(filled)));
+        publisher.publish(new Sound("7", List.of(1), "secret"));
+      }
+    });
 
     assertThat(lines(output, "cannot read cluster event"))
         .allMatch(line -> line.contains("Make it a record"))
@@ -105,20 +104,19 @@ class EventMistakesTest {
 
   @Test
   void onlyAnEventGivenToSpringsPublisherIsSaidToStayLocal(CapturedOutput output) {
-    runner.run(
-        context -> {
-          var heard = new CopyOnWriteArrayList<Object>();
-          context.addApplicationListener(ApplicationListener.forPayload(heard::add));
-          context.getBean(ClusterEventPublisher.class).publish(new Nested(List.of()));
-          context.publishEvent(new Plain("1"));
-          context.publishEvent(new Plain("2"));
-          context.publishEvent("no cluster event");
-          await().until(() -> heard.contains(new Nested(List.of())));
+    runner.run(context -> {
+      var heard = new CopyOnWriteArrayList<Object>();
+      context.addApplicationListener(ApplicationListener.forPayload(heard::add));
+      context.getBean(ClusterEventPublisher.class).publish(new Nested(List.of()));
+      context.publishEvent(new Plain("1"));
+      context.publishEvent(new Plain("2"));
+      context.publishEvent("no cluster event");
+      await().until(() -> heard.contains(new Nested(List.of())));
 
-          assertThat(heard).contains(new Plain("1"), new Plain("2"));
-          assertThat(FeatureStatus.ofAll(context.getBeanFactory()))
-              .anyMatch(status -> status.eventBacklog().isPresent());
-        });
+      assertThat(heard).contains(new Plain("1"), new Plain("2"));
+      assertThat(FeatureStatus.ofAll(context.getBeanFactory()))
+          .anyMatch(status -> status.eventBacklog().isPresent());
+    });
 
     assertThat(lines(output, "Spring's own publisher"))
         .singleElement()
@@ -131,27 +129,24 @@ class EventMistakesTest {
     var free = new CompletableFuture<Void>();
     runner
         .withConfiguration(AutoConfigurations.of(MemberlistMetricsAutoConfiguration.class))
-        .run(
-            context -> {
-              var registry = new SimpleMeterRegistry();
-              context
-                  .getBean("memberlistClusterMetersOfStarter", MeterBinder.class)
-                  .bindTo(registry);
-              var waiting = registry.get("memberlist.cluster.events.waiting").gauge();
-              var oldest = registry.get("memberlist.cluster.events.oldest").gauge();
-              context.addApplicationListener(ApplicationListener.forPayload(event -> free.join()));
+        .run(context -> {
+          var registry = new SimpleMeterRegistry();
+          context.getBean("memberlistClusterMetersOfStarter", MeterBinder.class).bindTo(registry);
+          var waiting = registry.get("memberlist.cluster.events.waiting").gauge();
+          var oldest = registry.get("memberlist.cluster.events.oldest").gauge();
+          context.addApplicationListener(ApplicationListener.forPayload(event -> free.join()));
 
-              try {
-                for (int i = 0; i < 3; i++) {
-                  context.getBean(ClusterEventPublisher.class).publish(new Plain("" + i));
-                }
-                await().until(() -> waiting.value() == 2 && oldest.value() > 0);
-              } finally {
-                free.complete(null);
-              }
+          try {
+            for (int i = 0; i < 3; i++) {
+              context.getBean(ClusterEventPublisher.class).publish(new Plain("" + i));
+            }
+            await().until(() -> waiting.value() == 2 && oldest.value() > 0);
+          } finally {
+            free.complete(null);
+          }
 
-              await().until(() -> waiting.value() == 0 && oldest.value() == 0);
-            });
+          await().until(() -> waiting.value() == 0 && oldest.value() == 0);
+        });
   }
 
   @Test

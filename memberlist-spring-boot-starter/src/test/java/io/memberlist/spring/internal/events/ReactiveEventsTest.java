@@ -62,11 +62,10 @@ class ReactiveEventsTest {
     bare.run(context -> assertThat(plainly(context).block()).isNotBlank());
     for (var reactive :
         List.of(runner, bare.withBean(TransactionalOperator.class, () -> operator))) {
-      reactive.run(
-          context ->
-              assertThatIllegalStateException()
-                  .isThrownBy(plainly(context)::block)
-                  .withMessageContaining("ReactiveClusterEventPublisher"));
+      reactive.run(context ->
+          assertThatIllegalStateException()
+              .isThrownBy(plainly(context)::block)
+              .withMessageContaining("ReactiveClusterEventPublisher"));
     }
   }
 
@@ -86,55 +85,51 @@ class ReactiveEventsTest {
 
     caching.run(context -> assertThat(context).hasNotFailed());
     sharing.withBean(ReactiveDatabase.class).run(context -> assertThat(context).hasNotFailed());
-    sharing.run(
-        context ->
-            assertThat(context)
-                .getFailure()
-                .hasMessageContainingAll("'orders'", "Make its ReactiveTransactionManager a bean"));
+    sharing.run(context ->
+        assertThat(context)
+            .getFailure()
+            .hasMessageContainingAll("'orders'", "Make its ReactiveTransactionManager a bean"));
   }
 
   @Test
   void eventsAreSentAfterTheCommitAndInOrder() {
-    runner.run(
-        context -> {
-          var publisher = context.getBean(ReactiveClusterEventPublisher.class);
-          var transaction = TransactionalOperator.create(context.getBean(ReactiveDatabase.class));
-          var undone =
-              publisher.publish(new Note("undone")).then(Mono.error(new ArithmeticException()));
-          var kept =
-              publisher
-                  .publish(new Note("first"))
-                  .then(ReactiveDatabase.query())
-                  .then(publisher.publish(new Note("second")))
-                  .then(
-                      publisher.publish(new Note("outside")).contextWrite(all -> Context.empty()));
+    runner.run(context -> {
+      var publisher = context.getBean(ReactiveClusterEventPublisher.class);
+      var transaction = TransactionalOperator.create(context.getBean(ReactiveDatabase.class));
+      var undone =
+          publisher.publish(new Note("undone")).then(Mono.error(new ArithmeticException()));
+      var kept =
+          publisher
+              .publish(new Note("first"))
+              .then(ReactiveDatabase.query())
+              .then(publisher.publish(new Note("second")))
+              .then(publisher.publish(new Note("outside")).contextWrite(all -> Context.empty()));
 
-          transaction.transactional(undone).onErrorComplete().block();
-          transaction.transactional(kept).block();
+      transaction.transactional(undone).onErrorComplete().block();
+      transaction.transactional(kept).block();
 
-          var heard = context.getBean(Listener.class).heard;
-          await().until(() -> heard.contains("second"));
-          assertThat(heard).containsExactly("outside", "first", "second");
-        });
+      var heard = context.getBean(Listener.class).heard;
+      await().until(() -> heard.contains("second"));
+      assertThat(heard).containsExactly("outside", "first", "second");
+    });
   }
 
   @Test
   void eventsGoToTheirTargetAndFailuresToTheSubscriber() {
-    runner.run(
-        context -> {
-          var publisher = context.getBean(ReactiveClusterEventPublisher.class);
-          var local = context.getBean(Memberlist.class).localNode();
-          var undeclared = publisher.publish("no event");
+    runner.run(context -> {
+      var publisher = context.getBean(ReactiveClusterEventPublisher.class);
+      var local = context.getBean(Memberlist.class).localNode();
+      var undeclared = publisher.publish("no event");
 
-          publisher.to("other").publish(new Note("other")).block();
-          publisher.to("shop").publish(new Note("shop")).block();
-          publisher.to(local).publish(new Note("member")).block();
+      publisher.to("other").publish(new Note("other")).block();
+      publisher.to("shop").publish(new Note("shop")).block();
+      publisher.to(local).publish(new Note("member")).block();
 
-          var heard = context.getBean(Listener.class).heard;
-          await().until(() -> heard.contains("member"));
-          assertThat(heard).containsExactly("shop", "member");
-          assertThatIllegalArgumentException().isThrownBy(undeclared::block);
-        });
+      var heard = context.getBean(Listener.class).heard;
+      await().until(() -> heard.contains("member"));
+      assertThat(heard).containsExactly("shop", "member");
+      assertThatIllegalArgumentException().isThrownBy(undeclared::block);
+    });
   }
 
   @Test

@@ -214,9 +214,8 @@ class ReadBackCheckTest {
             AutoConfigurations.of(
                 MemberlistAutoConfiguration.class, MemberlistClusterEventsAutoConfiguration.class))
         .withPropertyValues("memberlist.standalone=true")
-        .run(
-            context ->
-                Stream.of(events).forEach(context.getBean(ClusterEventPublisher.class)::publish));
+        .run(context ->
+            Stream.of(events).forEach(context.getBean(ClusterEventPublisher.class)::publish));
   }
 
   static List<String> warnings(CapturedOutput output) {

@@ -176,16 +176,13 @@ class ServicesTest {
     var messages = new ArrayList<byte[]>();
     runner
         .withPropertyValues(properties)
-        .run(
-            context -> {
-              var writer = writer(context);
-              writer.write(
-                  event,
-                  EventMessage.ALL,
-                  Integer.MAX_VALUE); // the first of a type takes another path
-              var bytes = writer.write(event, EventMessage.ALL, Integer.MAX_VALUE).encode();
-              messages.add(bytes);
-            });
+        .run(context -> {
+          var writer = writer(context);
+          writer.write(
+              event, EventMessage.ALL, Integer.MAX_VALUE); // the first of a type takes another path
+          var bytes = writer.write(event, EventMessage.ALL, Integer.MAX_VALUE).encode();
+          messages.add(bytes);
+        });
     return messages;
   }
 
@@ -195,11 +192,10 @@ class ServicesTest {
     runner
         .withPropertyValues(properties)
         .withUserConfiguration(Here.class, listener)
-        .run(
-            context -> {
-              receive(context, messages);
-              heard.addAll(context.getBean(listener).heard);
-            });
+        .run(context -> {
+          receive(context, messages);
+          heard.addAll(context.getBean(listener).heard);
+        });
     return heard;
   }
 
@@ -234,11 +230,10 @@ class ServicesTest {
     var messages = published(SOLD);
     runner
         .withUserConfiguration(Lambda.class)
-        .run(
-            context -> {
-              receive(context, messages);
-              assertThat(context.getBean(Lambda.class).heard).containsExactly(SOLD);
-            });
+        .run(context -> {
+          receive(context, messages);
+          assertThat(context.getBean(Lambda.class).heard).containsExactly(SOLD);
+        });
   }
 
   @Test
@@ -248,14 +243,12 @@ class ServicesTest {
     runner
         .withUserConfiguration(Here.class)
         .withInitializer(context -> context.addApplicationListener(heard::add))
-        .run(
-            context -> {
-              receive(context, messages);
-              assertThat(heard)
-                  .anyMatch(
-                      e ->
-                          e instanceof PayloadApplicationEvent<?> p && p.getPayload().equals(SOLD));
-            });
+        .run(context -> {
+          receive(context, messages);
+          assertThat(heard)
+              .anyMatch(
+                  e -> e instanceof PayloadApplicationEvent<?> p && p.getPayload().equals(SOLD));
+        });
   }
 
   @Test
@@ -302,13 +295,12 @@ class ServicesTest {
 
   @Test
   void afterTheFirstOfItsTypeAnEventIsSerializedOnce() {
-    runner.run(
-        context -> {
-          events(context).publish(new Counted("first"));
-          Counted.READS.set(0);
-          events(context).publish(new Counted("second"));
-          assertThat(Counted.READS).hasValue(1);
-        });
+    runner.run(context -> {
+      events(context).publish(new Counted("first"));
+      Counted.READS.set(0);
+      events(context).publish(new Counted("second"));
+      assertThat(Counted.READS).hasValue(1);
+    });
   }
 
   @EnableTransactionManagement
@@ -331,45 +323,38 @@ class ServicesTest {
     runner
         .withBean(ReactiveDatabase.class)
         .withUserConfiguration(Sales.class)
-        .run(
-            context -> {
-              assertThatThrownBy(context.getBean(Sales.class).sell()::block)
-                  .hasMessageContaining("ReactiveClusterEventPublisher");
-              assertThat(sent(context)).isZero();
-            });
+        .run(context -> {
+          assertThatThrownBy(context.getBean(Sales.class).sell()::block)
+              .hasMessageContaining("ReactiveClusterEventPublisher");
+          assertThat(sent(context)).isZero();
+        });
   }
 
   @Test
   void othersAreToldAfterTheCommitOrNotAtAll(CapturedOutput output) {
     var transaction = new TransactionTemplate(new NoDatabase());
-    runner.run(
-        context -> {
-          transaction.executeWithoutResult(
-              status -> {
-                events(context).publish(SOLD);
-                assertThat(sent(context)).isZero();
-              });
-          assertThat(sent(context)).isOne();
-        });
-    runner.run(
-        context -> {
-          transaction.executeWithoutResult(
-              status -> {
-                events(context).publish(SOLD);
-                status.setRollbackOnly();
-              });
-          transaction.executeWithoutResult(
-              status -> {
-                events(context).publish(SOLD);
-                TransactionSynchronizationManager.getSynchronizations()
-                    .forEach(
-                        each -> each.afterCompletion(TransactionSynchronization.STATUS_UNKNOWN));
-                status.setRollbackOnly();
-              });
-          assertThat(output).contains("unknown whether its transaction committed");
-          assertThat(events(context).counts().get(Outcome.UNSENT)).isOne();
-          assertThat(sent(context)).isZero();
-        });
+    runner.run(context -> {
+      transaction.executeWithoutResult(status -> {
+        events(context).publish(SOLD);
+        assertThat(sent(context)).isZero();
+      });
+      assertThat(sent(context)).isOne();
+    });
+    runner.run(context -> {
+      transaction.executeWithoutResult(status -> {
+        events(context).publish(SOLD);
+        status.setRollbackOnly();
+      });
+      transaction.executeWithoutResult(status -> {
+        events(context).publish(SOLD);
+        TransactionSynchronizationManager.getSynchronizations()
+            .forEach(each -> each.afterCompletion(TransactionSynchronization.STATUS_UNKNOWN));
+        status.setRollbackOnly();
+      });
+      assertThat(output).contains("unknown whether its transaction committed");
+      assertThat(events(context).counts().get(Outcome.UNSENT)).isOne();
+      assertThat(sent(context)).isZero();
+    });
   }
 
   /** JPA reports a connection that breaks during the commit like this. */
@@ -378,15 +363,14 @@ class ServicesTest {
     var database = new NoDatabase();
     database.failure = new DataAccessResourceFailureException("connection lost");
     var transaction = new TransactionTemplate(database);
-    runner.run(
-        context -> {
-          assertThatThrownBy(() -> transaction.execute(status -> events(context).publish(SOLD)))
-              .isSameAs(database.failure);
+    runner.run(context -> {
+      assertThatThrownBy(() -> transaction.execute(status -> events(context).publish(SOLD)))
+          .isSameAs(database.failure);
 
-          assertThat(output).contains("was not sent, because its commit failed");
-          assertThat(events(context).counts().get(Outcome.UNSENT)).isZero();
-          assertThat(sent(context)).isZero();
-        });
+      assertThat(output).contains("was not sent, because its commit failed");
+      assertThat(events(context).counts().get(Outcome.UNSENT)).isZero();
+      assertThat(sent(context)).isZero();
+    });
   }
 
   /** Remembers which packages were looked through. */
@@ -416,13 +400,12 @@ class ServicesTest {
         .withPropertyValues("memberlist.bind-addr=127.0.0.1", "memberlist.bind-port=0")
         .withClassLoader(loader)
         .withUserConfiguration(Here.class, Typed.class)
-        .run(
-            context -> {
-              receive(context, unheard);
-              assertThat(loader.packages).doesNotContain(here);
+        .run(context -> {
+          receive(context, unheard);
+          assertThat(loader.packages).doesNotContain(here);
 
-              assertThat(context.getBean(ClusterEventTypes.class).all()).contains(SOLD.getClass());
-              assertThat(loader.packages).contains(here);
-            });
+          assertThat(context.getBean(ClusterEventTypes.class).all()).contains(SOLD.getClass());
+          assertThat(loader.packages).contains(here);
+        });
   }
 }

@@ -97,35 +97,32 @@ class TransactionalListenersTest {
     runner
         .withBean(Skipped.class)
         .withBean(InOrder.class)
-        .run(
-            context ->
-                assertThat(output)
-                    .containsOnlyOnce(WARNING)
-                    .contains(
-                        ": Skipped.composed, Skipped.named, Skipped.parent,"
-                            + " Skipped.plain. Use @EventListener"));
+        .run(context ->
+            assertThat(output)
+                .containsOnlyOnce(WARNING)
+                .contains(
+                    ": Skipped.composed, Skipped.named, Skipped.parent,"
+                        + " Skipped.plain. Use @EventListener"));
   }
 
   @Test
   void oneThatCanNeverRunStopsTheStartup() {
     runner
         .withBean(NeverRun.class)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasMessageContaining(": NeverRun.missed, NeverRun.received. Use @Event"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasMessageContaining(": NeverRun.missed, NeverRun.received. Use @Event"));
   }
 
   @Test
   void bothRemediesRunWithoutAWarning(CapturedOutput output) {
     runner
         .withBean(InOrder.class)
-        .run(
-            context -> {
-              context.getBean(ClusterEventPublisher.class).publish(new Restocked("tea"));
-              await().until(() -> context.getBean(InOrder.class).heard.size() == 2);
-            });
+        .run(context -> {
+          context.getBean(ClusterEventPublisher.class).publish(new Restocked("tea"));
+          await().until(() -> context.getBean(InOrder.class).heard.size() == 2);
+        });
 
     assertThat(output).doesNotContain(WARNING);
   }

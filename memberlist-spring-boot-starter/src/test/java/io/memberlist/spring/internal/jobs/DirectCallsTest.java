@@ -125,13 +125,12 @@ class DirectCallsTest {
   void aMethodWhoseCallsCouldBeLostIsRefused(Class<?> bean) {
     instance("a")
         .withBean(bean)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageContaining(bean.getSimpleName() + ".work()")
-                    .hasMessageContaining("calledOnEveryInstance = true"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContaining(bean.getSimpleName() + ".work()")
+                .hasMessageContaining("calledOnEveryInstance = true"));
   }
 
   class Listeners {
@@ -158,11 +157,10 @@ class DirectCallsTest {
   void whatTheCoordinatorGetsTooRuns() {
     instance("a")
         .withBean(Listeners.class, Listeners::new)
-        .run(
-            context ->
-                await()
-                    .atMost(LONG)
-                    .until(() -> ran.containsAll(List.of("joined", "granted", "soon"))));
+        .run(context ->
+            await()
+                .atMost(LONG)
+                .until(() -> ran.containsAll(List.of("joined", "granted", "soon"))));
   }
 
   class Billing {
@@ -186,23 +184,21 @@ class DirectCallsTest {
   void aCallOfAJobRunsAtOnceOnItsHolderAndGoesThereFromElsewhere(
       String callersCron, CapturedOutput output) {
     billing("holder")
-        .run(
-            holder -> {
-              awaitCoordinator("holder", holder);
-              assertThat(holder.getBean(Billing.class).bill()).contains("billed");
+        .run(holder -> {
+          awaitCoordinator("holder", holder);
+          assertThat(holder.getBean(Billing.class).bill()).contains("billed");
 
-              billing("caller")
-                  .withPropertyValues(joining(holder))
-                  .withPropertyValues("bill=" + callersCron)
-                  .run(
-                      caller -> {
-                        assertThat(caller.getBean(Billing.class).bill()).isEmpty();
+          billing("caller")
+              .withPropertyValues(joining(holder))
+              .withPropertyValues("bill=" + callersCron)
+              .run(caller -> {
+                assertThat(caller.getBean(Billing.class).bill()).isEmpty();
 
-                        await().atMost(LONG).until(() -> ran.size() == 2);
-                        assertThat(ran).containsOnly("holder");
-                        assertThat(output).doesNotContain("are skipped elsewhere");
-                      });
-            });
+                await().atMost(LONG).until(() -> ran.size() == 2);
+                assertThat(ran).containsOnly("holder");
+                assertThat(output).doesNotContain("are skipped elsewhere");
+              });
+        });
   }
 
   static class EarlyCaller {
@@ -237,18 +233,16 @@ class DirectCallsTest {
   @Test
   void aCallWhileSpringIsSchedulingItsTasksGoesToTheHolder(CapturedOutput output) {
     billing("holder")
-        .run(
-            holder -> {
-              awaitCoordinator("holder", holder);
-              billing("caller")
-                  .withPropertyValues(joining(holder))
-                  .withBean(CallerAmidScheduling.class)
-                  .run(
-                      caller -> {
-                        assertThat(output).doesNotContain("are skipped elsewhere");
-                        await().atMost(LONG).until(() -> ran.equals(List.of("holder")));
-                      });
-            });
+        .run(holder -> {
+          awaitCoordinator("holder", holder);
+          billing("caller")
+              .withPropertyValues(joining(holder))
+              .withBean(CallerAmidScheduling.class)
+              .run(caller -> {
+                assertThat(output).doesNotContain("are skipped elsewhere");
+                await().atMost(LONG).until(() -> ran.equals(List.of("holder")));
+              });
+        });
   }
 
   @Tag("long")
@@ -256,23 +250,21 @@ class DirectCallsTest {
   void aJobThatNobodySchedulesRunsOnTheCoordinatorWithOneWarningEach(CapturedOutput output) {
     billing("first")
         .withPropertyValues("bill=-")
-        .run(
-            first -> {
-              awaitCoordinator("first", first);
-              billing("second")
-                  .withPropertyValues(joining(first))
-                  .withPropertyValues("bill=-")
-                  .run(
-                      second -> {
-                        for (int i = 0; i < 2; i++) {
-                          assertThat(second.getBean(Billing.class).bill()).isEmpty();
-                          assertThat(first.getBean(Billing.class).bill()).isPresent();
-                        }
+        .run(first -> {
+          awaitCoordinator("first", first);
+          billing("second")
+              .withPropertyValues(joining(first))
+              .withPropertyValues("bill=-")
+              .run(second -> {
+                for (int i = 0; i < 2; i++) {
+                  assertThat(second.getBean(Billing.class).bill()).isEmpty();
+                  assertThat(first.getBean(Billing.class).bill()).isPresent();
+                }
 
-                        await().atMost(LONG).until(() -> lines(output, "no instance sched") == 2);
-                        assertThat(ran).containsExactly("first", "first");
-                      });
-            });
+                await().atMost(LONG).until(() -> lines(output, "no instance sched") == 2);
+                assertThat(ran).containsExactly("first", "first");
+              });
+        });
   }
 
   private static long lines(CapturedOutput output, String text) {
@@ -329,42 +321,37 @@ class DirectCallsTest {
   @Test
   void workOfRunOnceRunsAlthoughTheCoordinatorHasNoJobs() {
     bare("web")
-        .run(
-            web ->
-                bare("worker")
-                    .withPropertyValues(joining(web))
-                    .run(
-                        worker -> {
-                          var coordinator = worker.getBean(MemberlistCoordinator.class);
+        .run(web ->
+            bare("worker")
+                .withPropertyValues(joining(web))
+                .run(worker -> {
+                  var coordinator = worker.getBean(MemberlistCoordinator.class);
 
-                          coordinator.runOnce("export", Instant.now(), () -> ran.add("worker"));
+                  coordinator.runOnce("export", Instant.now(), () -> ran.add("worker"));
 
-                          await().atMost(LONG).until(() -> ran.equals(List.of("worker")));
-                          assertThat(coordinator.current()).contains("web");
-                        }));
+                  await().atMost(LONG).until(() -> ran.equals(List.of("worker")));
+                  assertThat(coordinator.current()).contains("web");
+                }));
   }
 
   @Tag("long")
   @Test
   void aMethodThatTheCoordinatorLacksRunsOnAnInstanceThatHasIt() {
     billing("web")
-        .run(
-            web -> {
-              awaitCoordinator("web", web);
-              instance("worker")
-                  .withPropertyValues(joining(web))
-                  .withBean(Report.class, Report::new)
-                  .run(
-                      worker -> {
-                        awaitCoordinator("web", worker);
-                        await()
-                            .atMost(LONG)
-                            .until(
-                                () -> {
-                                  worker.getBean(Report.class).send();
-                                  return ran.contains("report");
-                                });
-                      });
-            });
+        .run(web -> {
+          awaitCoordinator("web", web);
+          instance("worker")
+              .withPropertyValues(joining(web))
+              .withBean(Report.class, Report::new)
+              .run(worker -> {
+                awaitCoordinator("web", worker);
+                await()
+                    .atMost(LONG)
+                    .until(() -> {
+                      worker.getBean(Report.class).send();
+                      return ran.contains("report");
+                    });
+              });
+        });
   }
 }

@@ -62,30 +62,28 @@ class InjectionsTest {
   void aRunIsNotRepeatedByTheSuccessorInARollout(Class<?> bean) {
     var due = Instant.now();
     var ran = new CopyOnWriteArrayList<String>();
-    runner.run(
-        old -> {
-          var first = old.getBean(MemberlistCoordinator.class);
-          await().atMost(LONG).until(first::isCoordinator);
-          first.runOnce("report", due, () -> ran.add("old"));
-          await().atMost(LONG).until(() -> !ran.isEmpty());
-          var seed = old.getBean(Memberlist.class).localNode().addressText();
-          runner
-              .withUserConfiguration(bean)
-              .withPropertyValues("memberlist.join.seeds=" + seed)
-              .run(
-                  successor -> {
-                    var next = successor.getBean(NodeCoordinator.class);
-                    assertThat(next.isRunning()).as("in the election from the start").isTrue();
-                    await().atMost(LONG).until(() -> !next.jobs().isEmpty());
-                    old.close();
-                    await().atMost(LONG).until(next::isCoordinator);
+    runner.run(old -> {
+      var first = old.getBean(MemberlistCoordinator.class);
+      await().atMost(LONG).until(first::isCoordinator);
+      first.runOnce("report", due, () -> ran.add("old"));
+      await().atMost(LONG).until(() -> !ran.isEmpty());
+      var seed = old.getBean(Memberlist.class).localNode().addressText();
+      runner
+          .withUserConfiguration(bean)
+          .withPropertyValues("memberlist.join.seeds=" + seed)
+          .run(successor -> {
+            var next = successor.getBean(NodeCoordinator.class);
+            assertThat(next.isRunning()).as("in the election from the start").isTrue();
+            await().atMost(LONG).until(() -> !next.jobs().isEmpty());
+            old.close();
+            await().atMost(LONG).until(next::isCoordinator);
 
-                    next.runOnce("report", due, () -> ran.add("again"));
-                    next.runOnce("report", due.plusMillis(1), () -> ran.add("next"));
+            next.runOnce("report", due, () -> ran.add("again"));
+            next.runOnce("report", due.plusMillis(1), () -> ran.add("next"));
 
-                    await().atMost(LONG).until(() -> ran.contains("next"));
-                  });
-        });
+            await().atMost(LONG).until(() -> ran.contains("next"));
+          });
+    });
 
     assertThat(ran).isEqualTo(List.of("old", "next"));
   }

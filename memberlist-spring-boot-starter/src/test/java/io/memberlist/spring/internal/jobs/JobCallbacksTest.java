@@ -161,26 +161,24 @@ class JobCallbacksTest {
           }
         };
     runner
-        .withInitializer(
-            context -> {
-              context.getBeanFactory().registerScope("refreshed", scope);
-              ((GenericApplicationContext) context)
-                  .registerBean("export", type, bean -> bean.setScope("refreshed"));
-            })
-        .run(
-            context -> {
-              var holder = context.getBean(ScheduledTaskHolder.class);
-              context.getBean("export");
-              var old = List.copyOf(holder.getScheduledTasks());
+        .withInitializer(context -> {
+          context.getBeanFactory().registerScope("refreshed", scope);
+          ((GenericApplicationContext) context)
+              .registerBean("export", type, bean -> bean.setScope("refreshed"));
+        })
+        .run(context -> {
+          var holder = context.getBean(ScheduledTaskHolder.class);
+          context.getBean("export");
+          var old = List.copyOf(holder.getScheduledTasks());
 
-              destructions.forEach(Runnable::run);
-              scope.remove("export");
-              context.getBean("export");
+          destructions.forEach(Runnable::run);
+          scope.remove("export");
+          context.getBean("export");
 
-              assertThat(old).isNotEmpty().allMatch(task -> task.nextExecution() == null);
-              assertThat(holder.getScheduledTasks())
-                  .hasSameSizeAs(old)
-                  .allMatch(task -> task.nextExecution() != null);
-            });
+          assertThat(old).isNotEmpty().allMatch(task -> task.nextExecution() == null);
+          assertThat(holder.getScheduledTasks())
+              .hasSameSizeAs(old)
+              .allMatch(task -> task.nextExecution() != null);
+        });
   }
 }

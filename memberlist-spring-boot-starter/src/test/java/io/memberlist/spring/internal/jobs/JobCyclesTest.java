@@ -92,18 +92,17 @@ class JobCyclesTest {
             "memberlist.leave.propagation-delay=0",
             "memberlist.coordinator.min-members=2")
         .withUserConfiguration(beans.toArray(Class<?>[]::new))
-        .run(
-            context -> {
-              var billing = context.getBean(Billing.class);
-              var tasks = context.getBean(ScheduledTaskHolder.class).getScheduledTasks();
-              assertThat(context.getBean(Orders.class).billing).isSameAs(billing);
-              assertThat(tasks).hasSize(1);
+        .run(context -> {
+          var billing = context.getBean(Billing.class);
+          var tasks = context.getBean(ScheduledTaskHolder.class).getScheduledTasks();
+          assertThat(context.getBean(Orders.class).billing).isSameAs(billing);
+          assertThat(tasks).hasSize(1);
 
-              tasks.forEach(each -> each.getTask().getRunnable().run());
-              billing.bill();
+          tasks.forEach(each -> each.getTask().getRunnable().run());
+          billing.bill();
 
-              assertThat(billing.runs()).as("runs without a coordinator").isZero();
-              assertThat(context.getBean(MemberlistCoordinator.class).jobs()).hasSize(1);
-            });
+          assertThat(billing.runs()).as("runs without a coordinator").isZero();
+          assertThat(context.getBean(MemberlistCoordinator.class).jobs()).hasSize(1);
+        });
   }
 }

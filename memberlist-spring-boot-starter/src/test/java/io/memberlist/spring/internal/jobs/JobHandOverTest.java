@@ -96,24 +96,22 @@ class JobHandOverTest {
             .withPropertyValues("memberlist.name=new", "memberlist.coordinator.settle-time=1h")
             .withBean(Scheduling.class)
             .withBean("yearly", Yearly.class, Yearly::new);
-    runner.run(
-        old -> {
-          var election = acting(old).election().orElseThrow();
-          var job = election.call("long", Coordinator.Turn::close).orElseThrow();
-          var unused = election.handOver();
-          for (var name : List.of("yearly.run", "yearly.reactive", "yearly.async")) {
-            election.runOnce(name, due, Runnable::run, () -> ran.add("on the old one"));
-          }
+    runner.run(old -> {
+      var election = acting(old).election().orElseThrow();
+      var job = election.call("long", Coordinator.Turn::close).orElseThrow();
+      var unused = election.handOver();
+      for (var name : List.of("yearly.run", "yearly.reactive", "yearly.async")) {
+        election.runOnce(name, due, Runnable::run, () -> ran.add("on the old one"));
+      }
 
-          newcomer
-              .withPropertyValues(seeds(old))
-              .run(
-                  context -> {
-                    job.close();
-                    await().atMost(LONG).until(() -> ran.size() >= 3);
-                    assertThat(acting(context).skipped()).isZero();
-                  });
-        });
+      newcomer
+          .withPropertyValues(seeds(old))
+          .run(context -> {
+            job.close();
+            await().atMost(LONG).until(() -> ran.size() >= 3);
+            assertThat(acting(context).skipped()).isZero();
+          });
+    });
 
     assertThat(ran).containsExactlyInAnyOrder("plain", "reactive", "async");
   }
@@ -126,24 +124,22 @@ class JobHandOverTest {
     var instance = runner.withBean(Exports.class);
     instance
         .withPropertyValues("memberlist.name=old")
-        .run(
-            old -> {
-              acting(old).runOnce("export", due, () -> ran.add("old"));
-              await().atMost(LONG).until(() -> ran.contains("old"));
-              instance
-                  .withPropertyValues("memberlist.name=new", seeds(old))
-                  .run(
-                      context -> {
-                        var late = context.getBean(Exports.class).coordinator();
-                        await().atMost(LONG).until(() -> late.peek().equals(Optional.of("old")));
-                        old.close();
+        .run(old -> {
+          acting(old).runOnce("export", due, () -> ran.add("old"));
+          await().atMost(LONG).until(() -> ran.contains("old"));
+          instance
+              .withPropertyValues("memberlist.name=new", seeds(old))
+              .run(context -> {
+                var late = context.getBean(Exports.class).coordinator();
+                await().atMost(LONG).until(() -> late.peek().equals(Optional.of("old")));
+                old.close();
 
-                        acting(context).runOnce("export", due, () -> ran.add("again"));
-                        late.runOnce("export", due.plusMillis(1), () -> ran.add("next"));
+                acting(context).runOnce("export", due, () -> ran.add("again"));
+                late.runOnce("export", due.plusMillis(1), () -> ran.add("next"));
 
-                        await().atMost(LONG).until(() -> ran.contains("next"));
-                      });
-            });
+                await().atMost(LONG).until(() -> ran.contains("next"));
+              });
+        });
     assertThat(ran).containsExactly("old", "next");
   }
 
@@ -204,16 +200,15 @@ class JobHandOverTest {
     runner
         .withBean(Consumer.class)
         .withBean(Yearly.class, Yearly::new)
-        .run(
-            context -> {
-              acting(context);
-              var consumer = context.getBean(Consumer.class);
+        .run(context -> {
+          acting(context);
+          var consumer = context.getBean(Consumer.class);
 
-              context.getSourceApplicationContext().close();
+          context.getSourceApplicationContext().close();
 
-              assertThat(consumer.whenClosed).isCompletedWithValue(true);
-              assertThat(consumer.whenStopped).isCompletedWithValue(false);
-            });
+          assertThat(consumer.whenClosed).isCompletedWithValue(true);
+          assertThat(consumer.whenStopped).isCompletedWithValue(false);
+        });
   }
 
   private static NodeCoordinator another(ApplicationContext context, int minMembers) {
@@ -232,16 +227,15 @@ class JobHandOverTest {
 
   @Test
   void aSecondCoordinatorOnTheNodeHasItsOwnSettings() {
-    runner.run(
-        context -> {
-          var bean = acting(context);
-          try (var like = another(context, 1);
-              var strict = another(context, 2)) {
-            await().atMost(LONG).until(like::isCoordinator);
-            assertThat(strict.isCoordinator()).isFalse();
-          }
-          assertThat(bean.isCoordinator()).isTrue();
-        });
+    runner.run(context -> {
+      var bean = acting(context);
+      try (var like = another(context, 1);
+          var strict = another(context, 2)) {
+        await().atMost(LONG).until(like::isCoordinator);
+        assertThat(strict.isCoordinator()).isFalse();
+      }
+      assertThat(bean.isCoordinator()).isTrue();
+    });
   }
 
   /** An unset variable, as in {@code service-id: ${SERVICE_ID:}}, leaves the property blank. */
@@ -252,19 +246,16 @@ class JobHandOverTest {
             "memberlist.discovery.service-id=", "memberlist.discovery.register=false");
     blank
         .withPropertyValues("memberlist.name=a", "spring.application.name=orders")
-        .run(
-            orders -> {
-              acting(orders);
-              blank
-                  .withPropertyValues("spring.application.name=billing", seeds(orders))
-                  .run(
-                      billing -> {
-                        var node = billing.getBean(Memberlist.class);
-                        await().atMost(LONG).until(() -> node.numMembers() == 2);
-                        assertThat(node.localNode().tags())
-                            .containsEntry(ServiceTags.APP, "billing");
-                        acting(billing);
-                      });
-            });
+        .run(orders -> {
+          acting(orders);
+          blank
+              .withPropertyValues("spring.application.name=billing", seeds(orders))
+              .run(billing -> {
+                var node = billing.getBean(Memberlist.class);
+                await().atMost(LONG).until(() -> node.numMembers() == 2);
+                assertThat(node.localNode().tags()).containsEntry(ServiceTags.APP, "billing");
+                acting(billing);
+              });
+        });
   }
 }

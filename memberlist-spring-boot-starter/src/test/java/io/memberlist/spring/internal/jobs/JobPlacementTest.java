@@ -136,47 +136,40 @@ class JobPlacementTest {
   @Test
   void aJobRunsWhereItIsScheduledAndAllKnowItsLastRun() {
     withMail("web", "mail=-")
-        .run(
-            web ->
-                withMail("worker", joining(web))
-                    .run(
-                        worker -> {
-                          await()
-                              .atMost(LONG)
-                              .until(
-                                  () -> jobs(web).stream().anyMatch(job -> job.lastRun() != null));
-                          await().atMost(LONG).until(() -> runs(worker, "mail", "success") > 0);
+        .run(web ->
+            withMail("worker", joining(web))
+                .run(worker -> {
+                  await()
+                      .atMost(LONG)
+                      .until(() -> jobs(web).stream().anyMatch(job -> job.lastRun() != null));
+                  await().atMost(LONG).until(() -> runs(worker, "mail", "success") > 0);
 
-                          assertThat(ran).containsOnly("worker");
-                          assertThat(jobs(web))
-                              .singleElement()
-                              .returns("mail", JobStatus::name)
-                              .returns("cron * * * * * *", JobStatus::schedule)
-                              .returns("worker", job -> job.lastRun().instance());
-                          await().atMost(LONG).until(coordinator(web)::isCoordinator);
-                        }));
+                  assertThat(ran).containsOnly("worker");
+                  assertThat(jobs(web))
+                      .singleElement()
+                      .returns("mail", JobStatus::name)
+                      .returns("cron * * * * * *", JobStatus::schedule)
+                      .returns("worker", job -> job.lastRun().instance());
+                  await().atMost(LONG).until(coordinator(web)::isCoordinator);
+                }));
   }
 
   @Tag("long")
   @Test
   void aJobLeavesAnInstanceThatIsNotReadyOrHasLostItsBean() {
     withMail("blue")
-        .run(
-            blue ->
-                withMail("green", joining(blue))
-                    .run(
-                        green -> {
-                          AvailabilityChangeEvent.publish(blue, ReadinessState.REFUSING_TRAFFIC);
-                          await()
-                              .atMost(LONG)
-                              .until(
-                                  () -> coordinator(blue).current().equals(Optional.of("green")));
-                          awaitRunOn("green");
+        .run(blue ->
+            withMail("green", joining(blue))
+                .run(green -> {
+                  AvailabilityChangeEvent.publish(blue, ReadinessState.REFUSING_TRAFFIC);
+                  await()
+                      .atMost(LONG)
+                      .until(() -> coordinator(blue).current().equals(Optional.of("green")));
+                  awaitRunOn("green");
 
-                          ((BeanDefinitionRegistry) green.getBeanFactory())
-                              .removeBeanDefinition("sender");
-                          awaitRunOn("blue");
-                        }));
+                  ((BeanDefinitionRegistry) green.getBeanFactory()).removeBeanDefinition("sender");
+                  awaitRunOn("blue");
+                }));
   }
 
   @AutoConfiguration(after = MemberlistCoordinatorAutoConfiguration.class)
@@ -202,41 +195,36 @@ class JobPlacementTest {
   @Test
   void anAsyncJobOfAWorkerRunsAlthoughOnlyALibraryEnablesAsync(CapturedOutput output) {
     withLibrary("web", "export=-")
-        .run(
-            web -> {
-              await().atMost(LONG).until(coordinator(web)::isCoordinator);
-              withLibrary("worker", joining(web))
-                  .withPropertyValues("export=* * * * * *")
-                  .run(
-                      worker -> {
-                        await()
-                            .atMost(LONG)
-                            .until(() -> coordinator(worker).current().equals(Optional.of("web")));
-                        awaitRunOn("export");
-                        assertThat(output).doesNotContain("cannot tell");
-                      });
-            });
+        .run(web -> {
+          await().atMost(LONG).until(coordinator(web)::isCoordinator);
+          withLibrary("worker", joining(web))
+              .withPropertyValues("export=* * * * * *")
+              .run(worker -> {
+                await()
+                    .atMost(LONG)
+                    .until(() -> coordinator(worker).current().equals(Optional.of("web")));
+                awaitRunOn("export");
+                assertThat(output).doesNotContain("cannot tell");
+              });
+        });
   }
 
   @Tag("long")
   @Test
   void aJobLeavesAnInstanceThatCancelsItAndReturnsWhenItIsScheduledAgain() {
     withMail("blue")
-        .run(
-            blue ->
-                withMail("green", joining(blue))
-                    .run(
-                        green -> {
-                          var scheduling = blue.getBean(ScheduledAnnotationBeanPostProcessor.class);
-                          awaitRunOn("blue");
+        .run(blue ->
+            withMail("green", joining(blue))
+                .run(green -> {
+                  var scheduling = blue.getBean(ScheduledAnnotationBeanPostProcessor.class);
+                  awaitRunOn("blue");
 
-                          scheduling.getScheduledTasks().forEach(ScheduledTask::cancel);
-                          awaitRunOn("green");
+                  scheduling.getScheduledTasks().forEach(ScheduledTask::cancel);
+                  awaitRunOn("green");
 
-                          scheduling.postProcessAfterInitialization(
-                              blue.getBean("sender"), "sender");
-                          awaitRunOn("blue");
-                        }));
+                  scheduling.postProcessAfterInitialization(blue.getBean("sender"), "sender");
+                  awaitRunOn("blue");
+                }));
   }
 
   /** Has one thread, which {@link #free} keeps busy. */
@@ -259,21 +247,20 @@ class JobPlacementTest {
     instance("a", "memberlist.auto-startup=false")
         .withBean(BusyScheduler.class)
         .withBean("daily", Daily.class, Daily::new)
-        .run(
-            context -> {
-              var scheduler = context.getBean(BusyScheduler.class);
-              var election = coordinator(context).election().orElseThrow().election();
-              await().atMost(LONG).until(() -> election.keepsCall("daily.run"));
-              context.getBean(Memberlist.class).start();
-              await().atMost(LONG).until(scheduler.lateRunWaits::isDone);
+        .run(context -> {
+          var scheduler = context.getBean(BusyScheduler.class);
+          var election = coordinator(context).election().orElseThrow().election();
+          await().atMost(LONG).until(() -> election.keepsCall("daily.run"));
+          context.getBean(Memberlist.class).start();
+          await().atMost(LONG).until(scheduler.lateRunWaits::isDone);
 
-              ((BeanDefinitionRegistry) context.getBeanFactory()).removeBeanDefinition("daily");
-              scheduler.free.complete(true);
+          ((BeanDefinitionRegistry) context.getBeanFactory()).removeBeanDefinition("daily");
+          scheduler.free.complete(true);
 
-              await().atMost(LONG).until(() -> !election.isBusy());
-              assertThat(ran).doesNotContain("daily");
-              assertThat(coordinator(context).skipped()).isOne();
-            });
+          await().atMost(LONG).until(() -> !election.isBusy());
+          assertThat(ran).doesNotContain("daily");
+          assertThat(coordinator(context).skipped()).isOne();
+        });
   }
 
   class Daily {
@@ -293,51 +280,46 @@ class JobPlacementTest {
   @Test
   void aPeriodicCallBesideAnotherRunnerIsMadeWhenThatStops() {
     instance("old")
-        .run(
-            old -> {
-              var election = coordinator(old).election().orElseThrow();
-              election.addJob("daily.run", "fixedDelay PT24H");
-              instance("new", joining(old))
-                  .withPropertyValues("memberlist.coordinator.settle-time=1h")
-                  .withBean("daily", Daily.class, Daily::new)
-                  .run(
-                      next -> {
-                        await()
-                            .atMost(LONG)
-                            .until(
-                                () ->
-                                    ran.contains("started")
-                                        && "old".equals(jobs(next).get(0).instance()));
-                        assertThat(ran).doesNotContain("daily");
+        .run(old -> {
+          var election = coordinator(old).election().orElseThrow();
+          election.addJob("daily.run", "fixedDelay PT24H");
+          instance("new", joining(old))
+              .withPropertyValues("memberlist.coordinator.settle-time=1h")
+              .withBean("daily", Daily.class, Daily::new)
+              .run(next -> {
+                await()
+                    .atMost(LONG)
+                    .until(() ->
+                        ran.contains("started") && "old".equals(jobs(next).get(0).instance()));
+                assertThat(ran).doesNotContain("daily");
 
-                        old.getSourceApplicationContext().close();
+                old.getSourceApplicationContext().close();
 
-                        await().atMost(LONG).until(() -> ran.contains("daily"));
-                      });
-            });
+                await().atMost(LONG).until(() -> ran.contains("daily"));
+              });
+        });
   }
 
   @Test
   void aJobThatIsNamedAtRunTimeRunsOnceAndSharesItsTag() {
     var due = Instant.now();
     instance("a")
-        .run(
-            context -> {
-              var coordinator = coordinator(context);
-              await().atMost(LONG).until(coordinator::isCoordinator);
-              for (var tenant : List.of("acme", "acme", "globex")) {
-                coordinator.runOnce("export " + tenant, due, () -> ran.add(tenant));
-              }
+        .run(context -> {
+          var coordinator = coordinator(context);
+          await().atMost(LONG).until(coordinator::isCoordinator);
+          for (var tenant : List.of("acme", "acme", "globex")) {
+            coordinator.runOnce("export " + tenant, due, () -> ran.add(tenant));
+          }
 
-              await()
-                  .atMost(LONG)
-                  .ignoreExceptions()
-                  .until(() -> runs(context, "other", "success") == 2);
-              assertThat(ran).containsExactlyInAnyOrder("acme", "globex");
-              assertThat(coordinator.jobs())
-                  .map(Job::name)
-                  .containsExactly("export acme", "export globex");
-            });
+          await()
+              .atMost(LONG)
+              .ignoreExceptions()
+              .until(() -> runs(context, "other", "success") == 2);
+          assertThat(ran).containsExactlyInAnyOrder("acme", "globex");
+          assertThat(coordinator.jobs())
+              .map(Job::name)
+              .containsExactly("export acme", "export globex");
+        });
   }
 
   static class Failing {
@@ -353,30 +335,27 @@ class JobPlacementTest {
   void aJobThatKeepsFailingIsCountedAndOverdue() {
     instance("a", "memberlist.standalone=true")
         .withBean("failing", Failing.class)
-        .run(
-            context -> {
-              assertThatIllegalStateException().isThrownBy(context.getBean(Failing.class)::run);
+        .run(context -> {
+          assertThatIllegalStateException().isThrownBy(context.getBean(Failing.class)::run);
 
-              assertThat(runs(context, "failing.run", "failure")).isPositive();
-              assertThat(runs(context, "failing.run", "success")).isZero();
-              assertThat(jobs(context).get(0).lastRun().exceptionType())
-                  .isEqualTo("java.lang.IllegalStateException");
-              var overdue =
-                  context.getBean(MeterRegistry.class).get("memberlist.job.overdue").gauge();
-              await().atMost(LONG).until(() -> overdue.value() > 0);
-            });
+          assertThat(runs(context, "failing.run", "failure")).isPositive();
+          assertThat(runs(context, "failing.run", "success")).isZero();
+          assertThat(jobs(context).get(0).lastRun().exceptionType())
+              .isEqualTo("java.lang.IllegalStateException");
+          var overdue = context.getBean(MeterRegistry.class).get("memberlist.job.overdue").gauge();
+          await().atMost(LONG).until(() -> overdue.value() > 0);
+        });
   }
 
   @Test
   void twoJobsOfOneNameFailTheStart() {
     withMail("a")
         .withBean("copy", Mail.class, () -> new Mail("copy"))
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageContainingAll("sender.send()", "copy.send()", "'mail'"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContainingAll("sender.send()", "copy.send()", "'mail'"));
   }
 
   @ParameterizedTest
@@ -388,37 +367,34 @@ class JobPlacementTest {
             "mail=0 0 0 1 1 *",
             "memberlist.coordinator.settle-time=1h",
             "memberlist.coordinator.min-members=2")
-        .run(
-            context -> {
-              context.getBean(Mail.class).send();
-              var ownership = context.getBean(Ownership.class);
+        .run(context -> {
+          context.getBean(Mail.class).send();
+          var ownership = context.getBean(Ownership.class);
 
-              assertThat(ran).containsExactly("a");
-              assertThat(coordinator(context).isCoordinator()).isTrue();
-              assertThat(ownership.isMine("acme")).isTrue();
-              assertThat(ownership.shards("outbox", 16).mine()).hasSize(16);
+          assertThat(ran).containsExactly("a");
+          assertThat(coordinator(context).isCoordinator()).isTrue();
+          assertThat(ownership.isMine("acme")).isTrue();
+          assertThat(ownership.shards("outbox", 16).mine()).hasSize(16);
 
-              AvailabilityChangeEvent.publish(
-                  context.getSourceApplicationContext(), ReadinessState.REFUSING_TRAFFIC);
-              assertThat(ownership.isMine("acme")).isFalse();
-            });
+          AvailabilityChangeEvent.publish(
+              context.getSourceApplicationContext(), ReadinessState.REFUSING_TRAFFIC);
+          assertThat(ownership.isMine("acme")).isFalse();
+        });
   }
 
   @Tag("long")
   @Test
   void itSharesTheKeysWithAnInstanceThatJoinsIt() {
     instance("a", "memberlist.test.alone=true")
-        .run(
-            a -> {
-              var first = a.getBean(Ownership.class).shards("outbox", 16);
-              instance("b", joining(a))
-                  .run(
-                      b -> {
-                        var second = b.getBean(Ownership.class).shards("outbox", 16);
-                        await().atMost(LONG).until(() -> second.mine().size() == 8);
-                        assertThat(first.mine()).doesNotContainAnyElementsOf(second.mine());
-                      });
-            });
+        .run(a -> {
+          var first = a.getBean(Ownership.class).shards("outbox", 16);
+          instance("b", joining(a))
+              .run(b -> {
+                var second = b.getBean(Ownership.class).shards("outbox", 16);
+                await().atMost(LONG).until(() -> second.mine().size() == 8);
+                assertThat(first.mine()).doesNotContainAnyElementsOf(second.mine());
+              });
+        });
   }
 
   /** Names the instance itself while it is up, and otherwise fails or names nobody. */
@@ -454,52 +430,47 @@ class JobPlacementTest {
     if (besideAnother) {
       runner = runner.withBean("other", Registry.class, () -> new Registry(true, false));
     }
-    runner.run(
-        context -> {
-          var election = coordinator(context).election().orElseThrow().election();
-          int before = registry.calls.get();
-          await().atMost(LONG).until(() -> registry.calls.get() > before + 1);
-          assertThat(election.awaitsJoin()).isTrue();
-          assertThat(coordinator(context).isCoordinator()).isFalse();
-          assertThat(ran).isEmpty();
+    runner.run(context -> {
+      var election = coordinator(context).election().orElseThrow().election();
+      int before = registry.calls.get();
+      await().atMost(LONG).until(() -> registry.calls.get() > before + 1);
+      assertThat(election.awaitsJoin()).isTrue();
+      assertThat(coordinator(context).isCoordinator()).isFalse();
+      assertThat(ran).isEmpty();
 
-          registry.up = true;
-          awaitRunOn("a");
-        });
+      registry.up = true;
+      awaitRunOn("a");
+    });
   }
 
   @Test
   void anInstanceThatCannotJoinSaysWhatFollows(CapturedOutput output) {
     instance("other", "memberlist.label=other")
-        .run(
-            other ->
-                instance("a", joining(other)[0])
-                    .run(
-                        context -> {
-                          await()
-                              .atMost(LONG)
-                              .until(() -> output.toString().contains("sees no other members"));
+        .run(other ->
+            instance("a", joining(other)[0])
+                .run(context -> {
+                  await()
+                      .atMost(LONG)
+                      .until(() -> output.toString().contains("sees no other members"));
 
-                          assertThat(FeatureStatus.problemsOfAll(context.getBeanFactory()))
-                              .singleElement()
-                              .returns(Problem.Code.NOT_JOINED, Problem::code)
-                              .extracting(Problem::text)
-                              .asString()
-                              .contains("@RunOnCoordinator jobs", "min-members", "Ownership");
-                        }));
+                  assertThat(FeatureStatus.problemsOfAll(context.getBeanFactory()))
+                      .singleElement()
+                      .returns(Problem.Code.NOT_JOINED, Problem::code)
+                      .extracting(Problem::text)
+                      .asString()
+                      .contains("@RunOnCoordinator jobs", "min-members", "Ownership");
+                }));
   }
 
   @Test
   void namesThatDifferOnlyInCaseAreOneApplication() {
     withMail("a", "spring.application.name=Shop")
-        .run(
-            a ->
-                withMail("b", joining(a))
-                    .withPropertyValues("spring.application.name=shop")
-                    .run(
-                        b ->
-                            await()
-                                .atMost(LONG)
-                                .until(() -> coordinator(b).current().equals(Optional.of("a")))));
+        .run(a ->
+            withMail("b", joining(a))
+                .withPropertyValues("spring.application.name=shop")
+                .run(b ->
+                    await()
+                        .atMost(LONG)
+                        .until(() -> coordinator(b).current().equals(Optional.of("a")))));
   }
 }

@@ -129,25 +129,24 @@ class JobShapesTest {
         .withBean("taskScheduler", scheduler)
         .withBean("shapes", Shapes.class)
         .withBean(Unguarded.class)
-        .run(
-            context -> {
-              var coordinator = context.getBean(NodeCoordinator.class);
-              await().atMost(LONG).until(coordinator::isCoordinator);
-              var announced = ConcurrentHashMap.<String>newKeySet();
-              for (var job : List.of("shapes.value", "shapes.reactive", "shapes.async")) {
-                var later = Instant.now().plusSeconds(600);
-                var election = coordinator.election().orElseThrow();
-                election.runOnce(job, later, Runnable::run, () -> announced.add(job));
-              }
-              await().atMost(LONG).until(() -> announced.size() == 3);
-              RAN.clear();
-              await().atMost(LONG).until(() -> ticks() >= 1);
-              RAN.clear();
-              await().atMost(LONG).until(() -> ticks() >= 2);
+        .run(context -> {
+          var coordinator = context.getBean(NodeCoordinator.class);
+          await().atMost(LONG).until(coordinator::isCoordinator);
+          var announced = ConcurrentHashMap.<String>newKeySet();
+          for (var job : List.of("shapes.value", "shapes.reactive", "shapes.async")) {
+            var later = Instant.now().plusSeconds(600);
+            var election = coordinator.election().orElseThrow();
+            election.runOnce(job, later, Runnable::run, () -> announced.add(job));
+          }
+          await().atMost(LONG).until(() -> announced.size() == 3);
+          RAN.clear();
+          await().atMost(LONG).until(() -> ticks() >= 1);
+          RAN.clear();
+          await().atMost(LONG).until(() -> ticks() >= 2);
 
-              assertThat(RAN).allMatch(name -> name.startsWith("at "));
-              await().atMost(LONG).until(() -> context.getBean(Shapes.class).value() > 0);
-            });
+          assertThat(RAN).allMatch(name -> name.startsWith("at "));
+          await().atMost(LONG).until(() -> context.getBean(Shapes.class).value() > 0);
+        });
   }
 
   /** A bean in Spring Cloud's refresh scope is created as late as a lazy one. */
@@ -157,20 +156,19 @@ class JobShapesTest {
     runner
         .withBean("shapes", Shapes.class, Shapes::new, bean -> bean.setLazyInit(true))
         .withBean(Unguarded.class)
-        .run(
-            context -> {
-              var election = context.getBean(NodeCoordinator.class).election().orElseThrow();
-              var later = Instant.now().plusSeconds(600);
-              election.runOnce("shapes.value", later, Runnable::run, () -> RAN.add("announced"));
-              await().atMost(LONG).until(() -> RAN.contains("announced"));
+        .run(context -> {
+          var election = context.getBean(NodeCoordinator.class).election().orElseThrow();
+          var later = Instant.now().plusSeconds(600);
+          election.runOnce("shapes.value", later, Runnable::run, () -> RAN.add("announced"));
+          await().atMost(LONG).until(() -> RAN.contains("announced"));
 
-              context.getBean("shapes");
-              await().atMost(LONG).until(() -> RAN.contains("reactive"));
-              long before = ticks();
-              await().atMost(LONG).until(() -> ticks() > before);
+          context.getBean("shapes");
+          await().atMost(LONG).until(() -> RAN.contains("reactive"));
+          long before = ticks();
+          await().atMost(LONG).until(() -> ticks() > before);
 
-              assertThat(RAN).doesNotContain("value");
-            });
+          assertThat(RAN).doesNotContain("value");
+        });
   }
 
   private static long ticks() {
@@ -182,14 +180,13 @@ class JobShapesTest {
     runner
         .withPropertyValues("memberlist.coordinator.min-members=2")
         .withBean(Shapes.class)
-        .run(
-            context -> {
-              var shapes = context.getBean(Shapes.class);
+        .run(context -> {
+          var shapes = context.getBean(Shapes.class);
 
-              assertThat(shapes.value()).isZero();
-              assertThat(shapes.reactive().blockOptional()).isEqualTo(Optional.empty());
-              assertThat(RAN).isEmpty();
-            });
+          assertThat(shapes.value()).isZero();
+          assertThat(shapes.reactive().blockOptional()).isEqualTo(Optional.empty());
+          assertThat(RAN).isEmpty();
+        });
   }
 
   static class BesideAStaticJob extends BesideAnInterface {
@@ -203,11 +200,10 @@ class JobShapesTest {
   void aStaticJobThatIsNotGuardedNeedsNoProxy() {
     runner
         .withBean(BesideAStaticJob.class)
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed();
-              await().atMost(LONG).until(() -> RAN.contains("everywhere"));
-            });
+        .run(context -> {
+          assertThat(context).hasNotFailed();
+          await().atMost(LONG).until(() -> RAN.contains("everywhere"));
+        });
   }
 
   static class Batch {
@@ -222,16 +218,15 @@ class JobShapesTest {
     runner
         .withPropertyValues("memberlist.auto-startup=false")
         .withBean(Batch.class)
-        .run(
-            context -> {
-              var items = new ArrayList<String>();
-              context.getBean(Batch.class).send(items);
-              items.add("one more");
+        .run(context -> {
+          var items = new ArrayList<String>();
+          context.getBean(Batch.class).send(items);
+          items.add("one more");
 
-              context.getBean(MemberlistLifecycle.class).start();
+          context.getBean(MemberlistLifecycle.class).start();
 
-              await().atMost(LONG).until(() -> RAN.contains("batch"));
-            });
+          await().atMost(LONG).until(() -> RAN.contains("batch"));
+        });
   }
 
   /** A native image cannot generate a class, so Spring must learn of the proxy ahead of time. */
@@ -297,11 +292,10 @@ class JobShapesTest {
   void whatAProxyCannotInterceptIsRefused(String shape, String reason) throws Exception {
     runner
         .withBean(Class.forName(JobShapesTest.class.getName() + "$" + shape))
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageContainingAll("@RunOnCoordinator", shape, "run()", reason));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContainingAll("@RunOnCoordinator", shape, "run()", reason));
   }
 }

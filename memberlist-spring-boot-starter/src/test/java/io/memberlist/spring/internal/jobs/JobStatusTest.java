@@ -164,10 +164,9 @@ class JobStatusTest {
       await().atMost(LONG).until(() -> gauge(app, "memberlist.job.overdue") >= 1);
       await()
           .atMost(LONG)
-          .untilAsserted(
-              () ->
-                  assertThat(status(app, "mail").waitingSince())
-                      .isBefore(Instant.now().minusMillis(100)));
+          .untilAsserted(() ->
+              assertThat(status(app, "mail").waitingSince())
+                  .isBefore(Instant.now().minusMillis(100)));
 
       app.memberlist().leave(LONG);
 

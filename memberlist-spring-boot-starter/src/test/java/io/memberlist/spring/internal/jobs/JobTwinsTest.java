@@ -287,25 +287,23 @@ class JobTwinsTest {
         virtual && Runtime.version().feature() < 21
             ? both.withUserConfiguration(ThreadPerTask.class)
             : both;
-    twins.run(
-        old -> {
-          awaitRuns(old, "guarded", 3);
-          assertTwinsRanAlike(old, virtual);
+    twins.run(old -> {
+      awaitRuns(old, "guarded", 3);
+      assertTwinsRanAlike(old, virtual);
 
-          var election = old.getBean(NodeCoordinator.class).election().orElseThrow();
-          var work = election.call("long", Coordinator.Turn::close).orElseThrow();
-          var unused = election.handOver();
-          var seed = old.getBean(Memberlist.class).localNode().addressText();
-          twins
-              .withPropertyValues("memberlist.name=new", "memberlist.join.seeds=" + seed)
-              .run(
-                  next -> {
-                    awaitRuns(next, "plain", 2);
-                    work.close();
-                    awaitRuns(next, "guarded", 1);
-                    assertTwinsRanAlike(next, virtual);
-                  });
-        });
+      var election = old.getBean(NodeCoordinator.class).election().orElseThrow();
+      var work = election.call("long", Coordinator.Turn::close).orElseThrow();
+      var unused = election.handOver();
+      var seed = old.getBean(Memberlist.class).localNode().addressText();
+      twins
+          .withPropertyValues("memberlist.name=new", "memberlist.join.seeds=" + seed)
+          .run(next -> {
+            awaitRuns(next, "plain", 2);
+            work.close();
+            awaitRuns(next, "guarded", 1);
+            assertTwinsRanAlike(next, virtual);
+          });
+    });
   }
 
   static class OnDemand {
@@ -339,25 +337,24 @@ class JobTwinsTest {
   void aRunOnDemandHasTheDecoratorAndAnObservationAndADeferredCallKeepsItsExecutor() {
     runner
         .withUserConfiguration(OnDemand.class)
-        .run(
-            context -> {
-              var around = context.getBean(Surroundings.class);
-              var coordinator = context.getBean(NodeCoordinator.class);
-              context.getBean(OnDemand.class).called();
-              await().atMost(LONG).until(() -> !around.runs("called").isEmpty());
+        .run(context -> {
+          var around = context.getBean(Surroundings.class);
+          var coordinator = context.getBean(NodeCoordinator.class);
+          context.getBean(OnDemand.class).called();
+          await().atMost(LONG).until(() -> !around.runs("called").isEmpty());
 
-              for (var job : List.of("plain", "async")) {
-                assertThat(coordinator.runNow(job).join().exceptionType())
-                    .isEqualTo(Failure.class.getName());
-              }
+          for (var job : List.of("plain", "async")) {
+            assertThat(coordinator.runNow(job).join().exceptionType())
+                .isEqualTo(Failure.class.getName());
+          }
 
-              assertThat(around.runs("called"))
-                  .containsExactly(new How("task-", "system", null, "async"));
-              assertThat(around.latest)
-                  .containsEntry(
-                      "plain", new How("run-now-", "system", "tasks.scheduled.execution", null))
-                  .containsEntry("async", new How("task-", "system", null, null));
-              assertThat(around.runs("plain")).as("what the error handler got").isEmpty();
-            });
+          assertThat(around.runs("called"))
+              .containsExactly(new How("task-", "system", null, "async"));
+          assertThat(around.latest)
+              .containsEntry(
+                  "plain", new How("run-now-", "system", "tasks.scheduled.execution", null))
+              .containsEntry("async", new How("task-", "system", null, null));
+          assertThat(around.runs("plain")).as("what the error handler got").isEmpty();
+        });
   }
 }

@@ -117,11 +117,10 @@ class OwnSchedulerTest {
         .withBean("taskScheduler", ThreadPoolTaskScheduler.class)
         .withBean("tracing", Tracing.class)
         .withUserConfiguration(Billing.class, Namesake.class)
-        .run(
-            context ->
-                assertThat(context.getBean(Tracing.class).spans)
-                    .containsExactlyInAnyOrder(
-                        "Billing.cron", "Billing.rate", "Billing.reactive", "Namesake.cron"));
+        .run(context ->
+            assertThat(context.getBean(Tracing.class).spans)
+                .containsExactlyInAnyOrder(
+                    "Billing.cron", "Billing.rate", "Billing.reactive", "Namesake.cron"));
   }
 
   static class Daily {
@@ -139,12 +138,11 @@ class OwnSchedulerTest {
     runner
         .withBean(ThreadPoolTaskScheduler.class, () -> scheduler)
         .withUserConfiguration(Daily.class)
-        .run(
-            context -> {
-              var next = Objects.requireNonNull(status(context).nextRun());
+        .run(context -> {
+          var next = Objects.requireNonNull(status(context).nextRun());
 
-              assertThat(next.atZone(ZoneId.of(zone)).toLocalTime()).isEqualTo(LocalTime.of(3, 0));
-            });
+          assertThat(next.atZone(ZoneId.of(zone)).toLocalTime()).isEqualTo(LocalTime.of(3, 0));
+        });
   }
 
   private static JobStatus status(ConfigurableApplicationContext context) {
@@ -167,14 +165,13 @@ class OwnSchedulerTest {
         .withBean(ThreadPoolTaskScheduler.class)
         .withBean(TaskDecorator.class, () -> copyingTheRequest)
         .withUserConfiguration(Daily.class)
-        .run(
-            context -> {
-              assertThat(status(context).instance()).isNotNull();
+        .run(context -> {
+          assertThat(status(context).instance()).isNotNull();
 
-              var run = context.getBean(MemberlistCoordinator.class).runNow("daily").join();
+          var run = context.getBean(MemberlistCoordinator.class).runNow("daily").join();
 
-              assertThat(run.exceptionType()).isNull();
-            });
+          assertThat(run.exceptionType()).isNull();
+        });
   }
 
   static class Invoices {
@@ -196,15 +193,14 @@ class OwnSchedulerTest {
   void aLateRunServesEveryTenantOfASchedulerThatRepeatsItsTasks() {
     var called = new AtomicBoolean();
     var scheduler = new SimpleAsyncTaskScheduler();
-    scheduler.setTaskDecorator(
-        task ->
-            () -> {
-              for (var tenant : List.of("a", "b", "c")) {
-                Invoices.TENANT.set(tenant);
-                task.run();
-              }
-              called.set(true);
-            });
+    scheduler.setTaskDecorator(task ->
+        () -> {
+          for (var tenant : List.of("a", "b", "c")) {
+            Invoices.TENANT.set(tenant);
+            task.run();
+          }
+          called.set(true);
+        });
     runner
         .withBean("taskScheduler", SimpleAsyncTaskScheduler.class, () -> scheduler)
         .withUserConfiguration(Invoices.class)
@@ -212,26 +208,23 @@ class OwnSchedulerTest {
             "spring.application.name=shop",
             "memberlist.name=first",
             "memberlist.coordinator.min-members=2")
-        .run(
-            first -> {
-              var served = first.getBean(Invoices.class).served();
-              await().atMost(LONG).untilTrue(called);
-              assertThat(served).as("without a coordinator").isEmpty();
+        .run(first -> {
+          var served = first.getBean(Invoices.class).served();
+          await().atMost(LONG).untilTrue(called);
+          assertThat(served).as("without a coordinator").isEmpty();
 
-              var seed = first.getBean(Memberlist.class).localNode().addressText();
-              runner
-                  .withPropertyValues(
-                      "spring.application.name=shop",
-                      "memberlist.name=second",
-                      "memberlist.coordinator.min-members=2",
-                      "memberlist.join.seeds=" + seed)
-                  .withUserConfiguration(Daily.class)
-                  .run(
-                      second ->
-                          await()
-                              .atMost(LONG)
-                              .untilAsserted(
-                                  () -> assertThat(served).containsExactly("a", "b", "c")));
-            });
+          var seed = first.getBean(Memberlist.class).localNode().addressText();
+          runner
+              .withPropertyValues(
+                  "spring.application.name=shop",
+                  "memberlist.name=second",
+                  "memberlist.coordinator.min-members=2",
+                  "memberlist.join.seeds=" + seed)
+              .withUserConfiguration(Daily.class)
+              .run(second ->
+                  await()
+                      .atMost(LONG)
+                      .untilAsserted(() -> assertThat(served).containsExactly("a", "b", "c")));
+        });
   }
 }

@@ -22,11 +22,10 @@ class RenamedInstanceTest {
     var cluster =
         SimCluster.of(1)
             .nodes(2)
-            .config(
-                (number, config) -> {
-                  var meta = Tags.encode(Map.of(ServiceTags.APP, applications.get(number)));
-                  return config.nameUnlessTaken("host").delegate(Peers.metadata(meta));
-                })
+            .config((number, config) -> {
+              var meta = Tags.encode(Map.of(ServiceTags.APP, applications.get(number)));
+              return config.nameUnlessTaken("host").delegate(Peers.metadata(meta));
+            })
             .off();
     var members =
         cluster.nodes().stream()

@@ -260,10 +260,9 @@ class RunNowTest {
     closer.start();
     await()
         .atMost(LONG)
-        .until(
-            () ->
-                ranAfterIt.get()
-                    || (phaseIsNext.get() && closer.getState() == Thread.State.TIMED_WAITING));
+        .until(() ->
+            ranAfterIt.get()
+                || (phaseIsNext.get() && closer.getState() == Thread.State.TIMED_WAITING));
     boolean waited = !ranAfterIt.get();
     jobs.letSlowEnd();
 

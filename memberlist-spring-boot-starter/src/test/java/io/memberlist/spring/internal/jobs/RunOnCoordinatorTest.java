@@ -120,23 +120,21 @@ class RunOnCoordinatorTest {
   void scheduledMethodsWaitForTheCoordinator() {
     runner
         .withPropertyValues("memberlist.coordinator.min-members=2")
-        .run(
-            context -> {
-              var job = context.getBean("job", Job.class);
-              await().atMost(LONG).until(() -> job.freeRuns() > 3);
-              context.getBean(Guarded.class).once();
+        .run(context -> {
+          var job = context.getBean("job", Job.class);
+          await().atMost(LONG).until(() -> job.freeRuns() > 3);
+          context.getBean(Guarded.class).once();
 
-              assertThat(job.guardedRuns()).isZero();
-            });
+          assertThat(job.guardedRuns()).isZero();
+        });
   }
 
   @Test
   void theCoordinatorRunsThemInheritedOnesToo() {
-    runner.run(
-        context -> {
-          await().atMost(LONG).until(() -> context.getBean("job", Job.class).guardedRuns() > 0);
-          await().atMost(LONG).until(() -> context.getBean(Nightly.class).guardedRuns() > 0);
-        });
+    runner.run(context -> {
+      await().atMost(LONG).until(() -> context.getBean("job", Job.class).guardedRuns() > 0);
+      await().atMost(LONG).until(() -> context.getBean(Nightly.class).guardedRuns() > 0);
+    });
   }
 
   /** A bean of that type owns the metadata, too. */
@@ -167,11 +165,8 @@ class RunOnCoordinatorTest {
   void whatIsSwitchedOffElsewhereDoesNotStopThem(String property) {
     runner
         .withPropertyValues(property)
-        .run(
-            context ->
-                await()
-                    .atMost(LONG)
-                    .until(() -> context.getBean("job", Job.class).guardedRuns() > 0));
+        .run(context ->
+            await().atMost(LONG).until(() -> context.getBean("job", Job.class).guardedRuns() > 0));
   }
 
   @ParameterizedTest
@@ -180,11 +175,8 @@ class RunOnCoordinatorTest {
     runner
         .withPropertyValues("memberlist.events.enabled=false")
         .withUserConfiguration(own)
-        .run(
-            context ->
-                await()
-                    .atMost(LONG)
-                    .until(() -> context.getBean("job", Job.class).guardedRuns() > 0));
+        .run(context ->
+            await().atMost(LONG).until(() -> context.getBean("job", Job.class).guardedRuns() > 0));
   }
 
   /** Its second call would be a day later. */
@@ -214,12 +206,11 @@ class RunOnCoordinatorTest {
     runner
         .withPropertyValues("memberlist.coordinator.settle-time=300ms")
         .withBean(Daily.class)
-        .run(
-            context -> {
-              var job = context.getBean(Daily.class);
-              await().atMost(LONG).until(() -> job.counts().equals(List.of(1, 1)));
-              assertThat(context.getBean(MemberlistCoordinator.class).isCoordinator()).isTrue();
-            });
+        .run(context -> {
+          var job = context.getBean(Daily.class);
+          await().atMost(LONG).until(() -> job.counts().equals(List.of(1, 1)));
+          assertThat(context.getBean(MemberlistCoordinator.class).isCoordinator()).isTrue();
+        });
   }
 
   /** Listens to messages as well. */
@@ -263,28 +254,27 @@ class RunOnCoordinatorTest {
     new ApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(MemberlistAutoConfiguration.class))
         .withPropertyValues("memberlist.auto-startup=false")
-        .run(
-            context -> {
-              var looks = new AtomicInteger();
-              var node = Memberlist.of(Config.local().name("a").build());
-              try (var coordinator =
-                  new NodeCoordinator(
-                      () -> {
-                        looks.incrementAndGet();
-                        return node;
-                      },
-                      new MemberlistCoordinatorProperties(),
-                      context.getBean(AnnouncedTags.class),
-                      context.getBean(InstanceState.class),
-                      context.getSourceApplicationContext())) {
-                coordinator.election();
-                assertThat(looks.getAndSet(0)).isPositive();
-                var origin = new EventOrigin(node, 1, Instant.EPOCH);
+        .run(context -> {
+          var looks = new AtomicInteger();
+          var node = Memberlist.of(Config.local().name("a").build());
+          try (var coordinator =
+              new NodeCoordinator(
+                  () -> {
+                    looks.incrementAndGet();
+                    return node;
+                  },
+                  new MemberlistCoordinatorProperties(),
+                  context.getBean(AnnouncedTags.class),
+                  context.getBean(InstanceState.class),
+                  context.getSourceApplicationContext())) {
+            coordinator.election();
+            assertThat(looks.getAndSet(0)).isPositive();
+            var origin = new EventOrigin(node, 1, Instant.EPOCH);
 
-                coordinator.onApplicationEvent(new MessageReceivedEvent(origin, new byte[] {1}));
-                assertThat(looks).hasValue(0);
-              }
-            });
+            coordinator.onApplicationEvent(new MessageReceivedEvent(origin, new byte[] {1}));
+            assertThat(looks).hasValue(0);
+          }
+        });
   }
 
   @Test
@@ -294,17 +284,15 @@ class RunOnCoordinatorTest {
             AutoConfigurations.of(
                 MemberlistAutoConfiguration.class, MemberlistCoordinatorAutoConfiguration.class))
         .withPropertyValues("memberlist.bind-addr=127.0.0.1", "memberlist.bind-port=0")
-        .run(
-            context -> {
-              var publisher = context.getBean(MemberlistEventPublisher.class);
-              assertThat(publisher.awaitDelivered(LONG)).isTrue();
-              await() // for the end of those of other tests
-                  .atMost(LONG)
-                  .until(
-                      () ->
-                          Thread.getAllStackTraces().keySet().stream()
-                              .noneMatch(t -> t.getName().startsWith("memberlist-coordinator")));
-            });
+        .run(context -> {
+          var publisher = context.getBean(MemberlistEventPublisher.class);
+          assertThat(publisher.awaitDelivered(LONG)).isTrue();
+          await() // for the end of those of other tests
+              .atMost(LONG)
+              .until(() ->
+                  Thread.getAllStackTraces().keySet().stream()
+                      .noneMatch(t -> t.getName().startsWith("memberlist-coordinator")));
+        });
   }
 
   static class Throwing {
@@ -320,25 +308,23 @@ class RunOnCoordinatorTest {
     runner
         .withPropertyValues("memberlist.coordinator.settle-time=1h")
         .withBean(Throwing.class)
-        .run(
-            context -> {
-              var waiting = context.getBean(MemberlistCoordinator.class).runNow("job.guarded");
-              var origin = new EventOrigin(context.getBean(Memberlist.class), 1, Instant.EPOCH);
+        .run(context -> {
+          var waiting = context.getBean(MemberlistCoordinator.class).runNow("job.guarded");
+          var origin = new EventOrigin(context.getBean(Memberlist.class), 1, Instant.EPOCH);
 
-              assertThatIllegalStateException()
-                  .isThrownBy(
-                      () -> context.publishEvent(new MemberlistFailedEvent(origin, new Error())));
+          assertThatIllegalStateException()
+              .isThrownBy(
+                  () -> context.publishEvent(new MemberlistFailedEvent(origin, new Error())));
 
-              await().atMost(LONG).until(waiting::isCompletedExceptionally);
-            });
+          await().atMost(LONG).until(waiting::isCompletedExceptionally);
+        });
   }
 
   @Test
   void otherBeansStayAsTheyAre() {
-    runner.run(
-        context -> {
-          assertThat(AopUtils.isAopProxy(context.getBean(Nightly.class))).isTrue();
-          assertThat(AopUtils.isAopProxy(context.getBean(MemberlistCoordinator.class))).isFalse();
-        });
+    runner.run(context -> {
+      assertThat(AopUtils.isAopProxy(context.getBean(Nightly.class))).isTrue();
+      assertThat(AopUtils.isAopProxy(context.getBean(MemberlistCoordinator.class))).isFalse();
+    });
   }
 }

@@ -84,11 +84,10 @@ class UnguardedBeansTest {
     var client = withoutAbsent(GuardedClient.class);
     runner
         .withBean("client", Factory.class, () -> new Factory(client))
-        .run(
-            context ->
-                assertThatThrownBy(() -> context.getBean("client"))
-                    .hasStackTraceContaining("@RunOnCoordinator needs a proxy of")
-                    .hasRootCauseInstanceOf(ClassNotFoundException.class));
+        .run(context ->
+            assertThatThrownBy(() -> context.getBean("client"))
+                .hasStackTraceContaining("@RunOnCoordinator needs a proxy of")
+                .hasRootCauseInstanceOf(ClassNotFoundException.class));
   }
 
   @EnableScheduling
@@ -119,14 +118,13 @@ class UnguardedBeansTest {
         .withBean(ThreadPoolTaskScheduler.class)
         .withUserConfiguration(OwnScheduler.class)
         .withBean("job", Job.class, Job::new, bean -> bean.setLazyInit(true))
-        .run(
-            context -> {
-              var own = context.getBean(OwnScheduler.class);
-              assertThat(own.registrar.getScheduler()).isSameAs(own.pool);
+        .run(context -> {
+          var own = context.getBean(OwnScheduler.class);
+          assertThat(own.registrar.getScheduler()).isSameAs(own.pool);
 
-              context.getBean("job");
+          context.getBean("job");
 
-              assertThat(own.registrar.getScheduler()).isInstanceOf(CronScheduler.class);
-            });
+          assertThat(own.registrar.getScheduler()).isInstanceOf(CronScheduler.class);
+        });
   }
 }

@@ -39,10 +39,9 @@ class MapperBeansTest {
 
     RUNNER
         .withBean(JsonMapper.class, () -> own)
-        .run(
-            context ->
-                assertThat(context.getBean(JsonMapper.class).writeValueAsString(order))
-                    .isEqualTo(own.writeValueAsString(order)));
+        .run(context ->
+            assertThat(context.getBean(JsonMapper.class).writeValueAsString(order))
+                .isEqualTo(own.writeValueAsString(order)));
   }
 
   @Test

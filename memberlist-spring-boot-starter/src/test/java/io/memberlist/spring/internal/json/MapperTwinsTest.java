@@ -85,10 +85,8 @@ class MapperTwinsTest {
       new ApplicationContextRunner()
           .withConfiguration(AutoConfigurations.of(MemberlistJsonAutoConfiguration.class))
           .withBean(JsonMapper.class, () -> original)
-          .run(
-              context ->
-                  assertThat(results(context.getBean(JsonMapper.class)))
-                      .isEqualTo(results(original)));
+          .run(context ->
+              assertThat(results(context.getBean(JsonMapper.class))).isEqualTo(results(original)));
     }
   }
 

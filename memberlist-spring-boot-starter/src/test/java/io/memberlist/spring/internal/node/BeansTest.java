@@ -49,18 +49,17 @@ class BeansTest {
   @Test
   void theBeansOfThePlainCase() {
     runner()
-        .run(
-            context -> {
-              assertThat(context)
-                  .hasBean("memberlistConnectionDetails")
-                  .hasSingleBean(Config.class)
-                  .hasBean("memberlist")
-                  .hasBean("memberlistEventPublisher")
-                  .hasBean("memberlistLifecycle")
-                  .hasBean("memberlistShutdownLifecycle");
-              assertThat(context.getBean(Memberlist.class).status())
-                  .isEqualTo(Memberlist.Status.RUNNING);
-            });
+        .run(context -> {
+          assertThat(context)
+              .hasBean("memberlistConnectionDetails")
+              .hasSingleBean(Config.class)
+              .hasBean("memberlist")
+              .hasBean("memberlistEventPublisher")
+              .hasBean("memberlistLifecycle")
+              .hasBean("memberlistShutdownLifecycle");
+          assertThat(context.getBean(Memberlist.class).status())
+              .isEqualTo(Memberlist.Status.RUNNING);
+        });
   }
 
   @Test
@@ -68,11 +67,10 @@ class BeansTest {
     runner()
         .withBean("memberlistConfig", MemberlistConfigCustomizer.class, () -> b -> b.label("blue"))
         .withBean("memberlistSeeds", SeedProvider.class, () -> () -> List.of("127.0.0.1:1"))
-        .run(
-            context -> {
-              assertThat(context.getBean(Memberlist.class).config().label()).isEqualTo("blue");
-              assertThat(context.getBean(Seeds.class).get()).containsExactly("127.0.0.1:1");
-            });
+        .run(context -> {
+          assertThat(context.getBean(Memberlist.class).config().label()).isEqualTo("blue");
+          assertThat(context.getBean(Seeds.class).get()).containsExactly("127.0.0.1:1");
+        });
   }
 
   /** Each one makes every application start a little later. */
@@ -115,10 +113,9 @@ class BeansTest {
   void switchedOffThereIsNoBeanAtAll() {
     runner()
         .withPropertyValues("memberlist.enabled=false")
-        .run(
-            context ->
-                assertThat(context.getBeanFactory().getBeanDefinitionNames())
-                    .noneMatch(name -> name.toLowerCase(Locale.ROOT).contains("memberlist")));
+        .run(context ->
+            assertThat(context.getBeanFactory().getBeanDefinitionNames())
+                .noneMatch(name -> name.toLowerCase(Locale.ROOT).contains("memberlist")));
   }
 
   /** The tests of an application often lack the variables of its deployment. */
@@ -156,18 +153,16 @@ class BeansTest {
             "memberlist.join.seeds=127.0.0.1:2",
             "memberlist.label=blue",
             "memberlist.secret-key=not even base64")
-        .run(
-            context -> {
-              var config = context.getBean(Config.class);
-              assertThat(config.label()).isEqualTo("green");
-              assertThat(config.keyring().keys())
-                  .containsExactly("fedcba9876543210".getBytes(StandardCharsets.US_ASCII));
-              await()
-                  .untilAsserted(
-                      () ->
-                          assertThat(context.getBean(JoinBoard.class).status().failures())
-                              .containsOnlyKeys("127.0.0.1:1"));
-            });
+        .run(context -> {
+          var config = context.getBean(Config.class);
+          assertThat(config.label()).isEqualTo("green");
+          assertThat(config.keyring().keys())
+              .containsExactly("fedcba9876543210".getBytes(StandardCharsets.US_ASCII));
+          await()
+              .untilAsserted(() ->
+                  assertThat(context.getBean(JoinBoard.class).status().failures())
+                      .containsOnlyKeys("127.0.0.1:1"));
+        });
   }
 
   @Test
@@ -176,13 +171,12 @@ class BeansTest {
     runner()
         .withBean(MemberlistConnectionDetails.class, () -> details)
         .withPropertyValues("memberlist.label=blue", "memberlist.secret-key=" + KEY)
-        .run(
-            context -> {
-              var config = context.getBean(Config.class);
-              assertThat(config.label()).isEqualTo("blue");
-              assertThat(config.keyring().keys())
-                  .containsExactly("0123456789abcdef".getBytes(StandardCharsets.US_ASCII));
-            });
+        .run(context -> {
+          var config = context.getBean(Config.class);
+          assertThat(config.label()).isEqualTo("blue");
+          assertThat(config.keyring().keys())
+              .containsExactly("0123456789abcdef".getBytes(StandardCharsets.US_ASCII));
+        });
   }
 
   /** As two services of Docker Compose make them. */
@@ -192,24 +186,22 @@ class BeansTest {
         .withBean("one", MemberlistConnectionDetails.class, () -> () -> List.of("127.0.0.1:1"))
         .withBean("two", MemberlistConnectionDetails.class, () -> () -> List.of("127.0.0.1:2"))
         .withPropertyValues("memberlist.label=blue")
-        .run(
-            context -> {
-              assertThat(context.getBean(Config.class).label()).isEqualTo("blue");
-              assertThat(context.getBean(Seeds.class).get())
-                  .containsExactly("127.0.0.1:1", "127.0.0.1:2");
-            });
+        .run(context -> {
+          assertThat(context.getBean(Config.class).label()).isEqualTo("blue");
+          assertThat(context.getBean(Seeds.class).get())
+              .containsExactly("127.0.0.1:1", "127.0.0.1:2");
+        });
   }
 
   @Test
   void aBadKeyOfConnectionDetailsIsNamedAfterThem() {
     runner()
         .withBean(MemberlistConnectionDetails.class, BadKeys::new)
-        .run(
-            context ->
-                assertThat(context.getStartupFailure())
-                    .rootCause()
-                    .isInstanceOf(InvalidMemberlistKeyException.class)
-                    .hasMessageContaining("'BadKeys.keys[0]'"));
+        .run(context ->
+            assertThat(context.getStartupFailure())
+                .rootCause()
+                .isInstanceOf(InvalidMemberlistKeyException.class)
+                .hasMessageContaining("'BadKeys.keys[0]'"));
   }
 
   static class BadKeys implements MemberlistConnectionDetails {
@@ -230,12 +222,11 @@ class BeansTest {
         .withPropertyValues(
             "memberlist.encryption.keys=" + KEY + "," + OTHER_KEY,
             "memberlist.secret-key=" + OTHER_KEY)
-        .run(
-            context ->
-                assertThat(context.getBean(Config.class).keyring().keys())
-                    .containsExactly(
-                        "fedcba9876543210".getBytes(StandardCharsets.US_ASCII),
-                        "0123456789abcdef".getBytes(StandardCharsets.US_ASCII)));
+        .run(context ->
+            assertThat(context.getBean(Config.class).keyring().keys())
+                .containsExactly(
+                    "fedcba9876543210".getBytes(StandardCharsets.US_ASCII),
+                    "0123456789abcdef".getBytes(StandardCharsets.US_ASCII)));
   }
 
   @Test
@@ -265,13 +256,12 @@ class BeansTest {
         .withBean(MemberlistConfigCustomizer.class, () -> builder -> builder.name("never applied"))
         .withBean(ApplicationListener.class, () -> joins(published))
         .withPropertyValues("memberlist.name=ignored", "memberlist.suspicion-mult=0")
-        .run(
-            context -> {
-              var memberlist = context.getBean(Memberlist.class);
-              assertThat(memberlist.config().name()).isEqualTo("mine");
-              await().until(() -> published.contains("mine"));
-              assertThat(told).containsExactly("mine");
-            });
+        .run(context -> {
+          var memberlist = context.getBean(Memberlist.class);
+          assertThat(memberlist.config().name()).isEqualTo("mine");
+          await().until(() -> published.contains("mine"));
+          assertThat(told).containsExactly("mine");
+        });
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -305,16 +295,15 @@ class BeansTest {
   void aMemberlistBeanIsOnlyObservedWhateverItsName() {
     runner()
         .withUserConfiguration(OwnMemberlist.class)
-        .run(
-            context -> {
-              assertThat(context)
-                  .hasSingleBean(Memberlist.class)
-                  .doesNotHaveBean(MemberlistLifecycle.class)
-                  .doesNotHaveBean(MemberlistShutdownLifecycle.class)
-                  .hasSingleBean(MemberlistEventPublisher.class);
-              assertThat(context.getBean(Memberlist.class).status())
-                  .isEqualTo(Memberlist.Status.STOPPED);
-            });
+        .run(context -> {
+          assertThat(context)
+              .hasSingleBean(Memberlist.class)
+              .doesNotHaveBean(MemberlistLifecycle.class)
+              .doesNotHaveBean(MemberlistShutdownLifecycle.class)
+              .hasSingleBean(MemberlistEventPublisher.class);
+          assertThat(context.getBean(Memberlist.class).status())
+              .isEqualTo(Memberlist.Status.STOPPED);
+        });
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -343,9 +332,8 @@ class BeansTest {
   void ofSeveralMemberlistsThePublisherTakesThePrimaryOneOrBacksOff() {
     runner()
         .withUserConfiguration(TwoMemberlists.class)
-        .run(
-            context ->
-                assertThat(context).hasNotFailed().doesNotHaveBean(MemberlistEventPublisher.class));
+        .run(context ->
+            assertThat(context).hasNotFailed().doesNotHaveBean(MemberlistEventPublisher.class));
     runner()
         .withUserConfiguration(TwoMemberlists.class, OnePrimary.class)
         .run(context -> assertThat(context).hasSingleBean(MemberlistEventPublisher.class));
@@ -363,35 +351,31 @@ class BeansTest {
     var requests =
         runner()
             .withConfiguration(AutoConfigurations.of(MemberlistRequestsAutoConfiguration.class));
-    requests.run(
-        parent ->
-            requests
-                .withParent(parent)
-                .withBean("own", Memberlist.class, () -> Memberlist.of(Nodes.config("own").build()))
-                .run(
-                    child ->
-                        assertThat(child.getBean(ClusterRequests.class))
-                            .isSameAs(parent.getBean(ClusterRequests.class))));
+    requests.run(parent ->
+        requests
+            .withParent(parent)
+            .withBean("own", Memberlist.class, () -> Memberlist.of(Nodes.config("own").build()))
+            .run(child ->
+                assertThat(child.getBean(ClusterRequests.class))
+                    .isSameAs(parent.getBean(ClusterRequests.class))));
   }
 
   @Test
   void aChildContextSharesTheParentsNodeWithItsEventsAndAnnouncement() {
     runner()
-        .run(
-            parent ->
-                runner()
-                    .withParent(parent)
-                    .run(
-                        child -> {
-                          for (var type :
-                              List.of(
-                                  Memberlist.class,
-                                  MemberlistEventPublisher.class,
-                                  EventQueue.class,
-                                  ServiceAnnouncement.class)) {
-                            assertThat(child.getBean(type)).isSameAs(parent.getBean(type));
-                          }
-                        }));
+        .run(parent ->
+            runner()
+                .withParent(parent)
+                .run(child -> {
+                  for (var type :
+                      List.of(
+                          Memberlist.class,
+                          MemberlistEventPublisher.class,
+                          EventQueue.class,
+                          ServiceAnnouncement.class)) {
+                    assertThat(child.getBean(type)).isSameAs(parent.getBean(type));
+                  }
+                }));
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -423,12 +407,11 @@ class BeansTest {
     runner()
         .withUserConfiguration(Customizers.class)
         .withPropertyValues("memberlist.indirect-checks=5")
-        .run(
-            context -> {
-              var config = context.getBean(Config.class);
-              assertThat(config.gossipNodes()).isEqualTo(12);
-              assertThat(config.indirectChecks()).isEqualTo(7);
-            });
+        .run(context -> {
+          var config = context.getBean(Config.class);
+          assertThat(config.gossipNodes()).isEqualTo(12);
+          assertThat(config.indirectChecks()).isEqualTo(7);
+        });
     assertThat(Customizers.CALLED).containsExactly("first", "second");
   }
 

@@ -113,20 +113,18 @@ class ClosingTest {
 
     withSignal(withEvents)
         .withBean(Ears.class, () -> ears)
-        .run(
-            context -> {
-              var publisher = context.getBean(ClusterEventPublisher.class);
-              Runnable work =
-                  () ->
-                      new TransactionTemplate(new NoDatabase())
-                          .executeWithoutResult(
-                              status -> {
-                                published.complete(publisher.publish(note(1)));
-                                awaited.join();
-                              });
-              context.getBean(ThreadPoolTaskScheduler.class).execute(work);
-              published.join();
-            });
+        .run(context -> {
+          var publisher = context.getBean(ClusterEventPublisher.class);
+          Runnable work =
+              () ->
+                  new TransactionTemplate(new NoDatabase())
+                      .executeWithoutResult(status -> {
+                        published.complete(publisher.publish(note(1)));
+                        awaited.join();
+                      });
+          context.getBean(ThreadPoolTaskScheduler.class).execute(work);
+          published.join();
+        });
 
     await().until(() -> other.heard().equals(List.of(1)));
     assertThat(ears.heard).containsExactly(1);
@@ -159,17 +157,16 @@ class ClosingTest {
             "memberlist.coordinator.settle-time=0",
             "memberlist.coordinator.hand-over-timeout=100ms")
         .withBean("job", LongJob.class, () -> job)
-        .run(
-            context -> {
-              var publisher = context.getBean(ClusterEventPublisher.class);
-              job.work =
-                  () -> {
-                    awaited.join();
-                    new TransactionTemplate(new NoDatabase())
-                        .executeWithoutResult(status -> publisher.publish(note(1)));
-                  };
-              await().until(job.begun::isDone);
-            });
+        .run(context -> {
+          var publisher = context.getBean(ClusterEventPublisher.class);
+          job.work =
+              () -> {
+                awaited.join();
+                new TransactionTemplate(new NoDatabase())
+                    .executeWithoutResult(status -> publisher.publish(note(1)));
+              };
+          await().until(job.begun::isDone);
+        });
 
     await().until(() -> other.heard().equals(List.of(1)));
   }
@@ -196,11 +193,10 @@ class ClosingTest {
             () -> new Moment.Phase(Phases.LIFECYCLE - 1, () -> {}, lastDueTime))
         .withBean(
             "worker", Moment.Phase.class, () -> new Moment.Phase(Moment.EXECUTORS, () -> {}, work))
-        .run(
-            context -> {
-              coordinator.set(context.getBean(NodeCoordinator.class));
-              await().until(coordinator.get()::isCoordinator);
-            });
+        .run(context -> {
+          coordinator.set(context.getBean(NodeCoordinator.class));
+          await().until(coordinator.get()::isCoordinator);
+        });
 
     assertThat(calls).containsExactly(1L);
   }
@@ -258,22 +254,21 @@ class ClosingTest {
               return () -> IntStream.range(0, 1000).forEach(n -> publisher.publish(note(n)));
             });
 
-    runner.run(
-        context -> {
-          var publisher = context.getBean(ClusterEventPublisher.class);
-          DisposableBean first =
-              () -> {
-                heardAtFirstDestruction.addAll(ears.heard);
-                publisher.publish(note(-1));
-                other.events.publish(note(-2));
-                await().until(() -> other.heard().containsAll(List.of(-1, -2)));
-                await().until(() -> other.node.statistics().get(Metric.CHANNEL_BACKLOG) == 0);
-              };
-          context
-              .getSourceApplicationContext(GenericApplicationContext.class)
-              .registerBean("first", DisposableBean.class, () -> first);
-          context.getBean("first");
-        });
+    runner.run(context -> {
+      var publisher = context.getBean(ClusterEventPublisher.class);
+      DisposableBean first =
+          () -> {
+            heardAtFirstDestruction.addAll(ears.heard);
+            publisher.publish(note(-1));
+            other.events.publish(note(-2));
+            await().until(() -> other.heard().containsAll(List.of(-1, -2)));
+            await().until(() -> other.node.statistics().get(Metric.CHANNEL_BACKLOG) == 0);
+          };
+      context
+          .getSourceApplicationContext(GenericApplicationContext.class)
+          .registerBean("first", DisposableBean.class, () -> first);
+      context.getBean("first");
+    });
 
     assertThat(heardAtFirstDestruction).hasSize(1000);
     assertThat(ears.heard).isEqualTo(heardAtFirstDestruction);
@@ -295,29 +290,24 @@ class ClosingTest {
 
     caching
         .withPropertyValues("memberlist.name=sender")
-        .run(
-            sender ->
-                Moment.PRE_DESTROY
-                    .addTo(
-                        caching,
-                        beans -> {
-                          var prices = beans.getBean(CacheManager.class).getCache("prices");
-                          var counts = beans.getBean(ClusterEvents.class).counts();
-                          return () -> {
-                            prices.get("tea", () -> 3);
-                            sender.getBean(CacheManager.class).getCache("prices").evict("tea");
-                            await().until(() -> counts.get(Outcome.RECEIVED) == 1);
-                            LateShutdown.awaitHandlers(
-                                beans.getBean(Memberlist.class), Duration.ofMinutes(1));
-                            calls.add(prices.get("tea", Integer.class));
-                          };
-                        })
-                    .run(
-                        context ->
-                            await()
-                                .until(
-                                    () ->
-                                        sender.getBean(Memberlist.class).node("app").isPresent())));
+        .run(sender ->
+            Moment.PRE_DESTROY
+                .addTo(
+                    caching,
+                    beans -> {
+                      var prices = beans.getBean(CacheManager.class).getCache("prices");
+                      var counts = beans.getBean(ClusterEvents.class).counts();
+                      return () -> {
+                        prices.get("tea", () -> 3);
+                        sender.getBean(CacheManager.class).getCache("prices").evict("tea");
+                        await().until(() -> counts.get(Outcome.RECEIVED) == 1);
+                        LateShutdown.awaitHandlers(
+                            beans.getBean(Memberlist.class), Duration.ofMinutes(1));
+                        calls.add(prices.get("tea", Integer.class));
+                      };
+                    })
+                .run(context ->
+                    await().until(() -> sender.getBean(Memberlist.class).node("app").isPresent())));
 
     assertThat(calls).containsExactly(3);
   }

@@ -70,10 +70,9 @@ class DelegateBeansTest {
     runner()
         .withPropertyValues("memberlist.name=a")
         .withBean(Metadata.class)
-        .run(
-            context ->
-                assertThat(context.getBean(Memberlist.class).localNode().meta())
-                    .isEqualTo("a".getBytes(StandardCharsets.UTF_8)));
+        .run(context ->
+            assertThat(context.getBean(Memberlist.class).localNode().meta())
+                .isEqualTo("a".getBytes(StandardCharsets.UTF_8)));
   }
 
   @Test
@@ -81,10 +80,9 @@ class DelegateBeansTest {
     runner()
         .withPropertyValues("memberlist.tags.zone=a")
         .withBean(Delegate.class, () -> new Delegate() {})
-        .run(
-            context ->
-                assertThat(context.getBean(Memberlist.class).localNode().tags())
-                    .containsEntry("zone", "a"));
+        .run(context ->
+            assertThat(context.getBean(Memberlist.class).localNode().tags())
+                .containsEntry("zone", "a"));
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -104,11 +102,10 @@ class DelegateBeansTest {
   void twoDelegatesFailWithSpringsOwnException() {
     runner()
         .withUserConfiguration(TwoDelegates.class)
-        .run(
-            context ->
-                assertThat(context.getStartupFailure())
-                    .rootCause()
-                    .isInstanceOf(NoUniqueBeanDefinitionException.class));
+        .run(context ->
+            assertThat(context.getStartupFailure())
+                .rootCause()
+                .isInstanceOf(NoUniqueBeanDefinitionException.class));
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -197,45 +194,44 @@ class DelegateBeansTest {
         .withPropertyValues(
             "memberlist.name=a", "memberlist.probe-interval=100ms", "memberlist.probe-timeout=90ms")
         .withUserConfiguration(Composite.class)
-        .run(
-            context -> {
-              var a = context.getBean(Memberlist.class);
-              var acks = new CopyOnWriteArrayList<String>();
-              var pinged =
-                  new PingDelegate() {
-                    @Override
-                    public byte[] ackPayload() {
-                      return "ack".getBytes(StandardCharsets.UTF_8);
-                    }
+        .run(context -> {
+          var a = context.getBean(Memberlist.class);
+          var acks = new CopyOnWriteArrayList<String>();
+          var pinged =
+              new PingDelegate() {
+                @Override
+                public byte[] ackPayload() {
+                  return "ack".getBytes(StandardCharsets.UTF_8);
+                }
 
-                    @Override
-                    public void notifyPingComplete(Node node, Duration rtt, byte[] payload) {
-                      acks.add(new String(payload, StandardCharsets.UTF_8));
-                    }
-                  };
-              var b =
-                  Memberlist.create(
-                      Nodes.config("b")
-                          .ping(pinged)
-                          .probeInterval(Duration.ofMillis(100))
-                          .probeTimeout(Duration.ofMillis(90))
-                          .build());
-              others.add(b);
-              b.join(List.of(address(a)));
-              others.add(plain("odd"));
-              assertThatThrownBy(() -> others.get(1).join(List.of(address(a))))
-                  .hasMessageContaining("vetoed by the AliveDelegate");
-              others.add(plain("stranger"));
-              assertThatThrownBy(() -> others.get(2).join(List.of(address(a))))
-                  .hasMessageContaining("vetoed by the AliveDelegate");
-              await().until(() -> a.node("b").isPresent());
-              await().until(() -> acks.contains("hello"));
-              await().until(() -> Composite.CALLED.contains("ping of ack"));
-              other("b", address(a));
-              await().until(() -> Composite.CALLED.contains("conflict b"));
-              assertThat(a.node("stranger")).isEmpty();
-              assertThat(a.node("odd")).isEmpty();
-            });
+                @Override
+                public void notifyPingComplete(Node node, Duration rtt, byte[] payload) {
+                  acks.add(new String(payload, StandardCharsets.UTF_8));
+                }
+              };
+          var b =
+              Memberlist.create(
+                  Nodes.config("b")
+                      .ping(pinged)
+                      .probeInterval(Duration.ofMillis(100))
+                      .probeTimeout(Duration.ofMillis(90))
+                      .build());
+          others.add(b);
+          b.join(List.of(address(a)));
+          others.add(plain("odd"));
+          assertThatThrownBy(() -> others.get(1).join(List.of(address(a))))
+              .hasMessageContaining("vetoed by the AliveDelegate");
+          others.add(plain("stranger"));
+          assertThatThrownBy(() -> others.get(2).join(List.of(address(a))))
+              .hasMessageContaining("vetoed by the AliveDelegate");
+          await().until(() -> a.node("b").isPresent());
+          await().until(() -> acks.contains("hello"));
+          await().until(() -> Composite.CALLED.contains("ping of ack"));
+          other("b", address(a));
+          await().until(() -> Composite.CALLED.contains("conflict b"));
+          assertThat(a.node("stranger")).isEmpty();
+          assertThat(a.node("odd")).isEmpty();
+        });
 
     assertThat(Composite.CALLED)
         .containsSubsequence("first a", "second a", "first b", "second b")
@@ -269,18 +265,17 @@ class DelegateBeansTest {
     runner()
         .withPropertyValues("memberlist.name=a")
         .withBean("broken", Delegate.class, Throwing::new)
-        .run(
-            context -> {
-              var a = context.getBean(Memberlist.class);
-              var b = plain("b");
-              others.add(b);
-              assertThat(catchThrowable(() -> b.join(List.of(address(a))))).isNotNull();
-              b.sendBestEffort(a.localNode(), new byte[] {1});
-              await().until(() -> output.toString().contains("failed in notifyMsg"));
-              assertThat(a.status()).isEqualTo(Memberlist.Status.RUNNING);
-              b.sendBestEffort(a.localNode(), new byte[] {2});
-              assertThat(a.healthScore()).isZero();
-            });
+        .run(context -> {
+          var a = context.getBean(Memberlist.class);
+          var b = plain("b");
+          others.add(b);
+          assertThat(catchThrowable(() -> b.join(List.of(address(a))))).isNotNull();
+          b.sendBestEffort(a.localNode(), new byte[] {1});
+          await().until(() -> output.toString().contains("failed in notifyMsg"));
+          assertThat(a.status()).isEqualTo(Memberlist.Status.RUNNING);
+          b.sendBestEffort(a.localNode(), new byte[] {2});
+          assertThat(a.healthScore()).isZero();
+        });
 
     assertThat(output)
         .contains("Delegate bean 'broken' failed in notifyMsg")

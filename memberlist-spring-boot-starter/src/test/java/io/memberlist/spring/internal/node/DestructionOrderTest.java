@@ -74,38 +74,34 @@ class DestructionOrderTest {
   @Test
   void beansThatTheNodeNeedsAreAllDestroyedOnceAlthoughSomeAreWrapped() {
     assertThat(LongStream.range(0, 20))
-        .allSatisfy(
-            seed ->
-                assertThat(orderOfDestruction(seed, true, true))
-                    .as("seed %d", seed)
-                    .containsExactlyInAnyOrderElementsOf(orderOfDestruction(seed, false, true)));
+        .allSatisfy(seed ->
+            assertThat(orderOfDestruction(seed, true, true))
+                .as("seed %d", seed)
+                .containsExactlyInAnyOrderElementsOf(orderOfDestruction(seed, false, true)));
   }
 
   private void assertSameOrder(LongStream seeds) {
     assertThat(seeds)
-        .allSatisfy(
-            seed ->
-                assertThat(orderOfDestruction(seed, true, false))
-                    .as("seed %d", seed)
-                    .isEqualTo(orderOfDestruction(seed, false, false)));
+        .allSatisfy(seed ->
+            assertThat(orderOfDestruction(seed, true, false))
+                .as("seed %d", seed)
+                .isEqualTo(orderOfDestruction(seed, false, false)));
   }
 
   private List<String> orderOfDestruction(long seed, boolean starter, boolean delegate) {
     var application = new AtomicReference<RandomApplication>();
     (starter ? withStarter : plain)
-        .withInitializer(
-            context -> {
-              var beans = (DefaultListableBeanFactory) context.getBeanFactory();
-              application.set(new RandomApplication(seed, beans, starter));
-              if (delegate) {
-                application.get().addDelegate();
-              }
-            })
-        .run(
-            context -> {
-              assertThat(context).as("seed %d", seed).hasNotFailed();
-              application.get().useLazyReferences();
-            });
+        .withInitializer(context -> {
+          var beans = (DefaultListableBeanFactory) context.getBeanFactory();
+          application.set(new RandomApplication(seed, beans, starter));
+          if (delegate) {
+            application.get().addDelegate();
+          }
+        })
+        .run(context -> {
+          assertThat(context).as("seed %d", seed).hasNotFailed();
+          application.get().useLazyReferences();
+        });
     return application.get().destroyed;
   }
 
@@ -147,14 +143,13 @@ class DestructionOrderTest {
               bean.setDependsOn("pool");
             })
         .withBean("late", Resource.class, Resource::new, bean -> bean.setDestroyMethodName("close"))
-        .run(
-            context -> {
-              var node = context.getBean(Memberlist.class);
-              for (var name : List.of("early", "pool", "admission", "late")) {
-                Resource resource = AopTestUtils.getTargetObject(context.getBean(name));
-                resource.atClose = () -> calls.add(name + " " + node.status());
-              }
-            });
+        .run(context -> {
+          var node = context.getBean(Memberlist.class);
+          for (var name : List.of("early", "pool", "admission", "late")) {
+            Resource resource = AopTestUtils.getTargetObject(context.getBean(name));
+            resource.atClose = () -> calls.add(name + " " + node.status());
+          }
+        });
 
     assertThat(calls)
         .containsExactly("late LEFT", "early LEFT", "admission STOPPED", "pool STOPPED");

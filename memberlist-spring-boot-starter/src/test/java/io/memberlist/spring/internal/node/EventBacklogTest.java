@@ -36,14 +36,13 @@ class EventBacklogTest {
     runner()
         .withBean("slow", ApplicationListener.class, () -> slow(entered, release))
         .withBean("recorder", EventRecorder.class, () -> recorder)
-        .run(
-            context -> {
-              entered.await();
-              var b = peers.join("b", address(context.getBean(Memberlist.class)));
-              await().until(() -> context.getBean(MemberlistEventPublisher.class).pending() >= 2);
-              assertThat(b.numMembers()).isEqualTo(2);
-              release.countDown();
-            });
+        .run(context -> {
+          entered.await();
+          var b = peers.join("b", address(context.getBean(Memberlist.class)));
+          await().until(() -> context.getBean(MemberlistEventPublisher.class).pending() >= 2);
+          assertThat(b.numMembers()).isEqualTo(2);
+          release.countDown();
+        });
 
     assertThat(recorder.saw(NodeJoinedEvent.class, "b")).isTrue();
     assertThat(recorder.numbered().get(recorder.numbered().size() - 1))
@@ -63,10 +62,9 @@ class EventBacklogTest {
 
     assertThat(output).contains("Dropped 3 undelivered events at shutdown");
     await()
-        .until(
-            () ->
-                Thread.getAllStackTraces().keySet().stream()
-                    .noneMatch(thread -> thread.getName().equals("memberlist-stuck-events")));
+        .until(() ->
+            Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().equals("memberlist-stuck-events")));
   }
 
   @Test
@@ -75,19 +73,18 @@ class EventBacklogTest {
     var release = new CountDownLatch(1);
     runner()
         .withBean("slow", ApplicationListener.class, () -> slow(entered, release))
-        .run(
-            context -> {
-              var publisher = context.getBean(MemberlistEventPublisher.class);
-              entered.await();
+        .run(context -> {
+          var publisher = context.getBean(MemberlistEventPublisher.class);
+          entered.await();
 
-              assertThat(publisher.problems()).isEmpty();
-              assertThat(publisher.problems(Instant.now().plusSeconds(20)))
-                  .extracting(Problem::text)
-                  .singleElement()
-                  .asString()
-                  .contains("EventBacklogTest", " has not returned for ");
-              release.countDown();
-            });
+          assertThat(publisher.problems()).isEmpty();
+          assertThat(publisher.problems(Instant.now().plusSeconds(20)))
+              .extracting(Problem::text)
+              .singleElement()
+              .asString()
+              .contains("EventBacklogTest", " has not returned for ");
+          release.countDown();
+        });
   }
 
   @Test
@@ -97,14 +94,13 @@ class EventBacklogTest {
     runner()
         .withBean("interrupting", ApplicationListener.class, () -> interrupting)
         .withBean("recorder", EventRecorder.class, () -> recorder)
-        .run(
-            context -> {
-              var seed = address(context.getBean(Memberlist.class));
-              peers.join("b", seed);
-              await().until(() -> recorder.saw(NodeJoinedEvent.class, "b"));
-              peers.join("c", seed);
-              await().until(() -> recorder.saw(NodeJoinedEvent.class, "c"));
-            });
+        .run(context -> {
+          var seed = address(context.getBean(Memberlist.class));
+          peers.join("b", seed);
+          await().until(() -> recorder.saw(NodeJoinedEvent.class, "b"));
+          peers.join("c", seed);
+          await().until(() -> recorder.saw(NodeJoinedEvent.class, "c"));
+        });
   }
 
   @Test
@@ -115,16 +111,15 @@ class EventBacklogTest {
     runner()
         .withBean("slow", ApplicationListener.class, () -> slow(entered, release))
         .withBean("recorder", EventRecorder.class, () -> recorder)
-        .run(
-            context -> {
-              var publisher = context.getBean(MemberlistEventPublisher.class);
-              entered.await();
-              assertThat(publisher.awaitDelivered(Duration.ofMillis(10))).isFalse();
+        .run(context -> {
+          var publisher = context.getBean(MemberlistEventPublisher.class);
+          entered.await();
+          assertThat(publisher.awaitDelivered(Duration.ofMillis(10))).isFalse();
 
-              release.countDown();
-              assertThat(publisher.awaitDelivered(Duration.ofMinutes(1))).isTrue();
-              assertThat(recorder.numbered()).hasSize(2);
-            });
+          release.countDown();
+          assertThat(publisher.awaitDelivered(Duration.ofMinutes(1))).isTrue();
+          assertThat(recorder.numbered()).hasSize(2);
+        });
   }
 
   private static ApplicationListener<NodeJoinedEvent> slow(
@@ -147,16 +142,15 @@ class EventBacklogTest {
     runner()
         .withBean("slow", ApplicationListener.class, () -> slow(entered, release))
         .withBean("recorder", EventRecorder.class, () -> recorder)
-        .run(
-            context -> {
-              entered.await();
-              long before = System.currentTimeMillis();
-              await().until(() -> System.currentTimeMillis() > before);
-              release.countDown();
-              await().until(() -> recorder.numbered().size() >= 2);
-              assertThat(recorder.of(MemberlistStartedEvent.class).get(0).getTimestamp())
-                  .isLessThanOrEqualTo(before);
-            });
+        .run(context -> {
+          entered.await();
+          long before = System.currentTimeMillis();
+          await().until(() -> System.currentTimeMillis() > before);
+          release.countDown();
+          await().until(() -> recorder.numbered().size() >= 2);
+          assertThat(recorder.of(MemberlistStartedEvent.class).get(0).getTimestamp())
+              .isLessThanOrEqualTo(before);
+        });
   }
 
   @Test

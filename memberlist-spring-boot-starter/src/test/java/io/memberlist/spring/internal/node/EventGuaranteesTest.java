@@ -47,28 +47,26 @@ class EventGuaranteesTest {
     var recorder = new EventRecorder();
     runner()
         .withBean(EventRecorder.class, () -> recorder)
-        .run(
-            context -> {
-              var publisher = context.getBean(MemberlistEventPublisher.class);
-              var memberlist = context.getBean(Memberlist.class);
-              var node = memberlist.localNode();
-              var threads = new ArrayList<Thread>();
-              for (int t = 0; t < 4; t++) {
-                var thread =
-                    new Thread(
-                        () -> {
-                          for (int i = 0; i < 25; i++) {
-                            publisher.notifyJoin(node);
-                            publisher.notifyLeave(node);
-                          }
-                        });
-                threads.add(thread);
-                thread.start();
-              }
-              for (var thread : threads) {
-                thread.join();
-              }
-            });
+        .run(context -> {
+          var publisher = context.getBean(MemberlistEventPublisher.class);
+          var memberlist = context.getBean(Memberlist.class);
+          var node = memberlist.localNode();
+          var threads = new ArrayList<Thread>();
+          for (int t = 0; t < 4; t++) {
+            var thread =
+                new Thread(() -> {
+                  for (int i = 0; i < 25; i++) {
+                    publisher.notifyJoin(node);
+                    publisher.notifyLeave(node);
+                  }
+                });
+            threads.add(thread);
+            thread.start();
+          }
+          for (var thread : threads) {
+            thread.join();
+          }
+        });
 
     assertThat(recorder.numbered()).hasSize(200 + 4);
     recorder.assertGapless();
@@ -89,14 +87,13 @@ class EventGuaranteesTest {
                         unseen.add(name);
                       }
                     })
-        .run(
-            context -> {
-              var a = context.getBean(Memberlist.class);
-              for (int i = 0; i < 5; i++) {
-                peers.join("n" + i, address(a));
-              }
-              await().until(() -> a.numMembers() == 6);
-            });
+        .run(context -> {
+          var a = context.getBean(Memberlist.class);
+          for (int i = 0; i < 5; i++) {
+            peers.join("n" + i, address(a));
+          }
+          await().until(() -> a.numMembers() == 6);
+        });
 
     assertThat(unseen).isEmpty();
   }
@@ -173,16 +170,15 @@ class EventGuaranteesTest {
     var seen = new ArrayList<String>();
     runner()
         .withUserConfiguration(Listeners.class)
-        .run(
-            context -> {
-              @SuppressWarnings("unchecked")
-              var list = (List<String>) context.getBean("seen");
-              await().until(() -> list.contains("started before"));
-              seen.addAll(list);
-              context.close();
-              seen.clear();
-              seen.addAll(list);
-            });
+        .run(context -> {
+          @SuppressWarnings("unchecked")
+          var list = (List<String>) context.getBean("seen");
+          await().until(() -> list.contains("started before"));
+          seen.addAll(list);
+          context.close();
+          seen.clear();
+          seen.addAll(list);
+        });
 
     assertThat(seen).containsExactly("joined 1", "started before", "stopped 0");
     assertThat(output)
@@ -205,12 +201,10 @@ class EventGuaranteesTest {
                       event.getMemberlist().leave(Duration.ofSeconds(10));
                       joined.countDown();
                     })
-        .run(
-            context -> {
-              joined.await();
-              assertThat(context.getBean(Memberlist.class).status())
-                  .isEqualTo(Memberlist.Status.LEFT);
-            });
+        .run(context -> {
+          joined.await();
+          assertThat(context.getBean(Memberlist.class).status()).isEqualTo(Memberlist.Status.LEFT);
+        });
   }
 
   @Test
@@ -224,12 +218,11 @@ class EventGuaranteesTest {
       new ApplicationContextRunner()
           .withParent(root)
           .withBean(ApplicationListener.class, () -> into(sibling))
-          .run(
-              other ->
-                  runner()
-                      .withParent(root)
-                      .withBean(ApplicationListener.class, () -> into(child))
-                      .run(context -> await().until(() -> child.size() >= 2)));
+          .run(other ->
+              runner()
+                  .withParent(root)
+                  .withBean(ApplicationListener.class, () -> into(child))
+                  .run(context -> await().until(() -> child.size() >= 2)));
     }
 
     assertThat(child).hasSize(4).isEqualTo(parent);

@@ -72,38 +72,36 @@ class EventsTest {
     var recorder = new EventRecorder();
     runner()
         .withBean(EventRecorder.class, () -> recorder)
-        .run(
-            context -> {
-              var seed = address(context.getBean(Memberlist.class));
-              var tags = new AnnouncedTags(Map.of("zone", "a"));
-              var config =
-                  Nodes.config("b")
-                      .delegate(
-                          new Delegate() {
-                            @Override
-                            public byte[] nodeMeta(int limit) {
-                              return tags.encode(limit);
-                            }
-                          })
-                      .build();
-              var b = Memberlist.create(config);
-              peers.add(b);
-              b.join(List.of(seed));
-              await().until(() -> recorder.saw(NodeJoinedEvent.class, "b"));
-              tags.put("zone", "b");
-              b.updateNode(Duration.ofSeconds(10));
-              await().until(() -> recorder.saw(NodeUpdatedEvent.class, "b"));
-              b.leave(Duration.ofSeconds(10));
-              await().until(() -> recorder.saw(NodeLeftEvent.class, "b"));
-              b.join(List.of(seed));
-              await()
-                  .until(
-                      () ->
-                          recorder.of(NodeJoinedEvent.class).stream()
-                                  .filter(event -> !event.isLocal())
-                                  .count()
-                              == 2);
-            });
+        .run(context -> {
+          var seed = address(context.getBean(Memberlist.class));
+          var tags = new AnnouncedTags(Map.of("zone", "a"));
+          var config =
+              Nodes.config("b")
+                  .delegate(
+                      new Delegate() {
+                        @Override
+                        public byte[] nodeMeta(int limit) {
+                          return tags.encode(limit);
+                        }
+                      })
+                  .build();
+          var b = Memberlist.create(config);
+          peers.add(b);
+          b.join(List.of(seed));
+          await().until(() -> recorder.saw(NodeJoinedEvent.class, "b"));
+          tags.put("zone", "b");
+          b.updateNode(Duration.ofSeconds(10));
+          await().until(() -> recorder.saw(NodeUpdatedEvent.class, "b"));
+          b.leave(Duration.ofSeconds(10));
+          await().until(() -> recorder.saw(NodeLeftEvent.class, "b"));
+          b.join(List.of(seed));
+          await()
+              .until(() ->
+                  recorder.of(NodeJoinedEvent.class).stream()
+                          .filter(event -> !event.isLocal())
+                          .count()
+                      == 2);
+        });
 
     var updated = recorder.of(NodeUpdatedEvent.class).get(0);
     assertThat(updated.getPreviousTags()).isEqualTo(Map.of("zone", "a"));
@@ -133,15 +131,14 @@ class EventsTest {
             "memberlist.dead-node-reclaim-time=0",
             "memberlist.rejoin.enabled=false")
         .withBean(EventRecorder.class, () -> recorder)
-        .run(
-            context -> {
-              // As the seed, this node could merge b's request after it has reaped b.
-              var b = peers.start("b");
-              context.getBean(Memberlist.class).join(List.of(address(b)));
-              await().until(() -> recorder.saw(NodeJoinedEvent.class, "b"));
-              b.shutdown();
-              await().until(() -> recorder.saw(NodeReapedEvent.class, "b"));
-            });
+        .run(context -> {
+          // As the seed, this node could merge b's request after it has reaped b.
+          var b = peers.start("b");
+          context.getBean(Memberlist.class).join(List.of(address(b)));
+          await().until(() -> recorder.saw(NodeJoinedEvent.class, "b"));
+          b.shutdown();
+          await().until(() -> recorder.saw(NodeReapedEvent.class, "b"));
+        });
 
     assertThat(recorder.saw(NodeSuspectedEvent.class, "b")).isTrue();
     assertThat(recorder.of(NodeFailedEvent.class))
@@ -160,18 +157,17 @@ class EventsTest {
     var recorder = new EventRecorder();
     runner()
         .withBean(EventRecorder.class, () -> recorder)
-        .run(
-            context -> {
-              var publisher = context.getBean(MemberlistEventPublisher.class);
-              var node = context.getBean(Memberlist.class).localNode();
+        .run(context -> {
+          var publisher = context.getBean(MemberlistEventPublisher.class);
+          var node = context.getBean(Memberlist.class).localNode();
 
-              publisher.notifySuspect(node, List.of("x", "y"));
-              publisher.notifyRecover(node);
+          publisher.notifySuspect(node, List.of("x", "y"));
+          publisher.notifyRecover(node);
 
-              await().until(() -> !recorder.of(NodeRecoveredEvent.class).isEmpty());
-              assertThat(recorder.of(NodeRecoveredEvent.class).get(0).getAccusers())
-                  .containsExactly("x", "y");
-            });
+          await().until(() -> !recorder.of(NodeRecoveredEvent.class).isEmpty());
+          assertThat(recorder.of(NodeRecoveredEvent.class).get(0).getAccusers())
+              .containsExactly("x", "y");
+        });
   }
 
   @Test
@@ -179,14 +175,13 @@ class EventsTest {
     var recorder = new EventRecorder();
     runner()
         .withBean(EventRecorder.class, () -> recorder)
-        .run(
-            context -> {
-              var seed = address(context.getBean(Memberlist.class));
-              peers.join("b", seed);
-              await().until(() -> recorder.saw(NodeJoinedEvent.class, "b"));
-              peers.join("b", seed);
-              await().until(() -> recorder.saw(NodeConflictEvent.class, "b"));
-            });
+        .run(context -> {
+          var seed = address(context.getBean(Memberlist.class));
+          peers.join("b", seed);
+          await().until(() -> recorder.saw(NodeJoinedEvent.class, "b"));
+          peers.join("b", seed);
+          await().until(() -> recorder.saw(NodeConflictEvent.class, "b"));
+        });
 
     var conflict = recorder.of(NodeConflictEvent.class).get(0);
     assertThat(conflict.getOther().port()).isNotEqualTo(conflict.getNode().port());
@@ -198,15 +193,14 @@ class EventsTest {
     runner()
         .withPropertyValues("memberlist.name=a")
         .withBean(EventRecorder.class, () -> recorder)
-        .run(
-            context -> {
-              var b = peers.join("b", address(context.getBean(Memberlist.class)));
-              var a = b.node("a").orElseThrow();
-              b.sendReliable(a, "one".getBytes(StandardCharsets.UTF_8));
-              await().until(() -> recorder.of(MessageReceivedEvent.class).size() == 1);
-              b.sendBestEffort(a, "two".getBytes(StandardCharsets.UTF_8));
-              await().until(() -> recorder.of(MessageReceivedEvent.class).size() == 2);
-            });
+        .run(context -> {
+          var b = peers.join("b", address(context.getBean(Memberlist.class)));
+          var a = b.node("a").orElseThrow();
+          b.sendReliable(a, "one".getBytes(StandardCharsets.UTF_8));
+          await().until(() -> recorder.of(MessageReceivedEvent.class).size() == 1);
+          b.sendBestEffort(a, "two".getBytes(StandardCharsets.UTF_8));
+          await().until(() -> recorder.of(MessageReceivedEvent.class).size() == 2);
+        });
 
     var messages = recorder.of(MessageReceivedEvent.class);
     assertThat(messages)
@@ -224,12 +218,11 @@ class EventsTest {
     runner()
         .withPropertyValues("memberlist.name=a", "memberlist.events.messages=false")
         .withBean(EventRecorder.class, () -> recorder)
-        .run(
-            context -> {
-              var a = context.getBean(Memberlist.class);
-              var config = (NodeDelegate) a.config().delegate();
-              config.notifyMsg(new byte[] {1});
-            });
+        .run(context -> {
+          var a = context.getBean(Memberlist.class);
+          var config = (NodeDelegate) a.config().delegate();
+          config.notifyMsg(new byte[] {1});
+        });
 
     assertThat(recorder.of(MessageReceivedEvent.class)).isEmpty();
   }
@@ -238,12 +231,11 @@ class EventsTest {
   void eventsCanBeSwitchedOffAndThenNobodyCollectsThem() {
     runner()
         .withPropertyValues("memberlist.events.enabled=false", "memberlist.join.seeds=127.0.0.1:1")
-        .run(
-            context -> {
-              assertThat(context).doesNotHaveBean(MemberlistEventPublisher.class);
-              await().until(() -> context.getBean(JoinBoard.class).status().attempts() >= 2);
-              assertThat(context.getBean(EventQueue.class).size()).isZero();
-            });
+        .run(context -> {
+          assertThat(context).doesNotHaveBean(MemberlistEventPublisher.class);
+          await().until(() -> context.getBean(JoinBoard.class).status().attempts() >= 2);
+          assertThat(context.getBean(EventQueue.class).size()).isZero();
+        });
   }
 
   @Test
@@ -255,12 +247,11 @@ class EventsTest {
     runner()
         .withBean("seeds", SeedProvider.class, () -> () -> seeds)
         .withBean("recorder", EventRecorder.class, () -> recorder)
-        .run(
-            context -> {
-              await().until(() -> !recorder.of(JoinFailedEvent.class).isEmpty());
-              seeds.add(address(b));
-              await().until(() -> !recorder.of(JoinSucceededEvent.class).isEmpty());
-            });
+        .run(context -> {
+          await().until(() -> !recorder.of(JoinFailedEvent.class).isEmpty());
+          seeds.add(address(b));
+          await().until(() -> !recorder.of(JoinSucceededEvent.class).isEmpty());
+        });
 
     var failed = recorder.of(JoinFailedEvent.class).get(0);
     assertThat(failed.getAttempt()).isEqualTo(1);
@@ -278,9 +269,8 @@ class EventsTest {
     runner()
         .withPropertyValues("memberlist.tags.zone=a", "memberlist.tags.role=web")
         .withPropertyValues("memberlist.discovery.register=false")
-        .run(
-            context ->
-                assertThat(context.getBean(Memberlist.class).localNode().meta())
-                    .isEqualTo(Tags.encode(Map.of("role", "web", "zone", "a"))));
+        .run(context ->
+            assertThat(context.getBean(Memberlist.class).localNode().meta())
+                .isEqualTo(Tags.encode(Map.of("role", "web", "zone", "a"))));
   }
 }

@@ -82,13 +82,12 @@ class ExposureTest {
   }
 
   private static void assertRefused(ApplicationContextRunner application, String... words) {
-    application.run(
-        context ->
-            assertThat(context)
-                .getFailure()
-                .isInstanceOf(UnprotectedNodeException.class)
-                .hasMessageContainingAll(words)
-                .hasMessageNotContaining(AllFeatures.KEY));
+    application.run(context ->
+        assertThat(context)
+            .getFailure()
+            .isInstanceOf(UnprotectedNodeException.class)
+            .hasMessageContainingAll(words)
+            .hasMessageNotContaining(AllFeatures.KEY));
   }
 
   @ParameterizedTest
@@ -145,16 +144,14 @@ class ExposureTest {
     int port = Ports.free();
 
     withSeed(first, port)
-        .run(
-            one -> {
-              assertThat(one).hasNotFailed();
-              withSeed(second, port)
-                  .run(
-                      two ->
-                          assertThat(two)
-                              .getFailure()
-                              .hasStackTraceContaining(port + " on 127.0.0.1 is already in use"));
-            });
+        .run(one -> {
+          assertThat(one).hasNotFailed();
+          withSeed(second, port)
+              .run(two ->
+                  assertThat(two)
+                      .getFailure()
+                      .hasStackTraceContaining(port + " on 127.0.0.1 is already in use"));
+        });
 
     withSeed(second, port).run(alone -> assertThat(alone).hasNotFailed());
   }
@@ -165,13 +162,12 @@ class ExposureTest {
     int port = Ports.free();
 
     withSeed("[::1]", port)
-        .run(
-            one -> {
-              node(one).shutdown();
-              node(one).start();
-              running("name=two bind-port=0 join.seeds=[::1]:" + port)
-                  .run(two -> await().until(() -> node(two).numMembers() == 2));
-            });
+        .run(one -> {
+          node(one).shutdown();
+          node(one).start();
+          running("name=two bind-port=0 join.seeds=[::1]:" + port)
+              .run(two -> await().until(() -> node(two).numMembers() == 2));
+        });
   }
 
   private static boolean canListenOn(String host) {
@@ -223,10 +219,9 @@ class ExposureTest {
   void lazyInitializationSkipsNoCheck() {
     assertRefused(
         application("join.seeds=orders")
-            .withInitializer(
-                context ->
-                    context.addBeanFactoryPostProcessor(
-                        new LazyInitializationBeanFactoryPostProcessor())),
+            .withInitializer(context ->
+                context.addBeanFactoryPostProcessor(
+                    new LazyInitializationBeanFactoryPostProcessor())),
         "orders");
   }
 
@@ -243,10 +238,9 @@ class ExposureTest {
   @Test
   void aSavedPeerAtAnAddressOfThisMachineIsLookedForOnLoopback() throws IOException {
     withSavedPeer("b/" + ownAddress().getHostAddress() + ":7947")
-        .run(
-            context ->
-                assertThat(context.getBean(Seeds.class).forJoin())
-                    .containsExactly("b/former+127.0.0.1:7947"));
+        .run(context ->
+            assertThat(context.getBean(Seeds.class).forJoin())
+                .containsExactly("b/former+127.0.0.1:7947"));
   }
 
   @Test
@@ -292,12 +286,11 @@ class ExposureTest {
   void aLoopbackSeedThatLeadsToOtherMachinesIsOneError(CapturedOutput output) {
     application(TRUSTED).run(context -> joins(context, "trusted", "203.0.113.7"));
     application("join.seeds=localhost")
-        .run(
-            context -> {
-              joins(context, "agent", "127.0.0.1");
-              joins(context, "first", "203.0.113.8");
-              joins(context, "second", "203.0.113.9");
-            });
+        .run(context -> {
+          joins(context, "agent", "127.0.0.1");
+          joins(context, "first", "203.0.113.8");
+          joins(context, "second", "203.0.113.9");
+        });
 
     assertThat(output.getAll().lines().filter(line -> line.contains("on another machine")))
         .singleElement()
@@ -343,10 +336,9 @@ class ExposureTest {
   @Test
   void instancesOnOneMachineFormAClusterWithoutAKey() {
     running("bind-port=0")
-        .run(
-            first ->
-                running("bind-port=0 join.seeds=localhost:" + node(first).config().bindPort())
-                    .run(second -> await().until(() -> node(first).numMembers() == 2)));
+        .run(first ->
+            running("bind-port=0 join.seeds=localhost:" + node(first).config().bindPort())
+                .run(second -> await().until(() -> node(first).numMembers() == 2)));
   }
 
   @Test
@@ -354,19 +346,18 @@ class ExposureTest {
     var address = new InetSocketAddress(ownAddress(), Ports.free());
 
     running("bind-port=" + address.getPort())
-        .run(
-            context -> {
-              for (int start = 0; start < 2; start++) {
-                try (var socket = new Socket(address.getAddress(), address.getPort())) {
-                  assertThat(socket.getInputStream().read()).isEqualTo(-1);
-                }
-                // This machine's own connections are no problem.
-                assertThat(FeatureStatus.problemsOfAll(context.getBeanFactory())).isEmpty();
-                context.stop();
-                assertFree(address);
-                context.start();
-              }
-            });
+        .run(context -> {
+          for (int start = 0; start < 2; start++) {
+            try (var socket = new Socket(address.getAddress(), address.getPort())) {
+              assertThat(socket.getInputStream().read()).isEqualTo(-1);
+            }
+            // This machine's own connections are no problem.
+            assertThat(FeatureStatus.problemsOfAll(context.getBeanFactory())).isEmpty();
+            context.stop();
+            assertFree(address);
+            context.start();
+          }
+        });
 
     assertFree(address);
   }

@@ -36,11 +36,10 @@ class KeepAliveTest {
   @Test
   void aContextThatStopsToStartAgainStaysAliveMeanwhile() {
     runner()
-        .run(
-            context -> {
-              ((AbstractApplicationContext) context.getSourceApplicationContext()).stop();
-              assertThat(keptAlive()).isTrue();
-            });
+        .run(context -> {
+          ((AbstractApplicationContext) context.getSourceApplicationContext()).stop();
+          assertThat(keptAlive()).isTrue();
+        });
   }
 
   @Test
@@ -54,12 +53,11 @@ class KeepAliveTest {
   void anApplicationThatEndsWithItsWorkSaysSo() {
     runner()
         .withPropertyValues("memberlist.keep-alive=false")
-        .run(
-            context -> {
-              assertThat(context.getBean(Memberlist.class).status())
-                  .isEqualTo(Memberlist.Status.RUNNING);
-              assertThat(keptAlive()).isFalse();
-            });
+        .run(context -> {
+          assertThat(context.getBean(Memberlist.class).status())
+              .isEqualTo(Memberlist.Status.RUNNING);
+          assertThat(keptAlive()).isFalse();
+        });
   }
 
   @Test

@@ -45,18 +45,17 @@ class LateConflictTest {
         .withPropertyValues("memberlist.join.seeds=" + address(seed))
         .withBean(MemberlistConfigCustomizer.class, () -> config -> config.nameUnlessTaken("host"))
         .withBean(EventRecorder.class, () -> recorder)
-        .run(
-            context -> {
-              var node = context.getBean(Memberlist.class);
-              await().until(() -> node.numMembers() == 2);
-              joined.complete(new byte[0]);
+        .run(context -> {
+          var node = context.getBean(Memberlist.class);
+          await().until(() -> node.numMembers() == 2);
+          joined.complete(new byte[0]);
 
-              await().until(() -> seed.numMembers() == 3);
+          await().until(() -> seed.numMembers() == 3);
 
-              assertThat(node.config().name()).startsWith("host-");
-              assertThat(recorder.of(MemberlistFailedEvent.class))
-                  .singleElement()
-                  .matches(event -> event.getCause() instanceof NameTakenException);
-            });
+          assertThat(node.config().name()).startsWith("host-");
+          assertThat(recorder.of(MemberlistFailedEvent.class))
+              .singleElement()
+              .matches(event -> event.getCause() instanceof NameTakenException);
+        });
   }
 }

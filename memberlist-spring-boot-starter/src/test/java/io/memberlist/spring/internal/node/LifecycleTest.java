@@ -65,48 +65,43 @@ class LifecycleTest {
   @Test
   void thePhasesAreThoseOfTheContract() {
     runner()
-        .run(
-            context -> {
-              assertThat(context.getBean(MemberlistLifecycle.class).getPhase())
-                  .isEqualTo(2147483135);
-              assertThat(context.getBean(MemberlistShutdownLifecycle.class).getPhase())
-                  .isEqualTo(2147481087);
-              assertThat(context.getBean(MemberlistEventPublisher.class).getPhase())
-                  .isEqualTo(2147480575);
-            });
+        .run(context -> {
+          assertThat(context.getBean(MemberlistLifecycle.class).getPhase()).isEqualTo(2147483135);
+          assertThat(context.getBean(MemberlistShutdownLifecycle.class).getPhase())
+              .isEqualTo(2147481087);
+          assertThat(context.getBean(MemberlistEventPublisher.class).getPhase())
+              .isEqualTo(2147480575);
+        });
   }
 
   @Test
   void noLifecycleBeanDependsOnAnother() {
     runner()
-        .run(
-            context -> {
-              var factory = context.getBeanFactory();
-              for (var name : factory.getBeanNamesForType(SmartLifecycle.class)) {
-                if (name.startsWith("memberlist")) {
-                  assertThat(factory.getDependentBeans(name))
-                      .as("beans that depend on " + name)
-                      .isEmpty();
-                }
-              }
-              assertThat(context.getBean(Memberlist.class))
-                  .isNotInstanceOf(org.springframework.context.Lifecycle.class);
-            });
+        .run(context -> {
+          var factory = context.getBeanFactory();
+          for (var name : factory.getBeanNamesForType(SmartLifecycle.class)) {
+            if (name.startsWith("memberlist")) {
+              assertThat(factory.getDependentBeans(name))
+                  .as("beans that depend on " + name)
+                  .isEmpty();
+            }
+          }
+          assertThat(context.getBean(Memberlist.class))
+              .isNotInstanceOf(org.springframework.context.Lifecycle.class);
+        });
   }
 
   @Test
   void aLazyContextStartsTheNodeAllTheSame() {
     runner()
-        .withInitializer(
-            context ->
-                context.addBeanFactoryPostProcessor(
-                    new org.springframework.boot.LazyInitializationBeanFactoryPostProcessor()))
-        .run(
-            context -> {
-              assertThat(context.getBean(Memberlist.class).status())
-                  .isEqualTo(Memberlist.Status.RUNNING);
-              assertThat(context.getBean(MemberlistEventPublisher.class).isRunning()).isTrue();
-            });
+        .withInitializer(context ->
+            context.addBeanFactoryPostProcessor(
+                new org.springframework.boot.LazyInitializationBeanFactoryPostProcessor()))
+        .run(context -> {
+          assertThat(context.getBean(Memberlist.class).status())
+              .isEqualTo(Memberlist.Status.RUNNING);
+          assertThat(context.getBean(MemberlistEventPublisher.class).isRunning()).isTrue();
+        });
   }
 
   @Test
@@ -114,21 +109,20 @@ class LifecycleTest {
     int port = Ports.free();
     runner()
         .withPropertyValues("memberlist.join.seeds=127.0.0.1:" + port)
-        .run(
-            context -> {
-              await().until(() -> joining(context).attempts() >= 2);
-              assertThat(joining(context).joined()).isFalse();
-              assertThat(joining(context).failures())
-                  .containsEntry("127.0.0.1:" + port, "connection refused");
-              var late = Memberlist.create(Nodes.config("late").bindPort(port).build());
-              others.add(late);
+        .run(context -> {
+          await().until(() -> joining(context).attempts() >= 2);
+          assertThat(joining(context).joined()).isFalse();
+          assertThat(joining(context).failures())
+              .containsEntry("127.0.0.1:" + port, "connection refused");
+          var late = Memberlist.create(Nodes.config("late").bindPort(port).build());
+          others.add(late);
 
-              await().until(() -> joining(context).joined());
+          await().until(() -> joining(context).joined());
 
-              assertThat(context.getBean(Memberlist.class).numMembers()).isEqualTo(2);
-              assertThat(joining(context).lastSuccess()).isNotNull();
-              assertThat(joining(context).nextAttempt()).isNull();
-            });
+          assertThat(context.getBean(Memberlist.class).numMembers()).isEqualTo(2);
+          assertThat(joining(context).lastSuccess()).isNotNull();
+          assertThat(joining(context).nextAttempt()).isNull();
+        });
   }
 
   @ParameterizedTest(name = "first member: {0}")
@@ -138,16 +132,15 @@ class LifecycleTest {
     runner()
         .withPropertyValues(
             "memberlist.join.seeds=127.0.0.1:" + port, "memberlist.bind-port=" + (first ? port : 0))
-        .run(
-            context -> {
-              await().until(() -> joining(context).attempts() >= 2);
+        .run(context -> {
+          await().until(() -> joining(context).attempts() >= 2);
 
-              context.getBean(MemberlistLifecycle.class).cancelJoin();
+          context.getBean(MemberlistLifecycle.class).cancelJoin();
 
-              assertThat(joining(context).nextAttempt()).isNull();
-              assertThat(joining(context).lastFailure()).isNotNull();
-              assertThat(context.getBean(JoinBoard.class).isAlone()).isEqualTo(first);
-            });
+          assertThat(joining(context).nextAttempt()).isNull();
+          assertThat(joining(context).lastFailure()).isNotNull();
+          assertThat(context.getBean(JoinBoard.class).isAlone()).isEqualTo(first);
+        });
   }
 
   @Test
@@ -178,11 +171,10 @@ class LifecycleTest {
                     throw new io.memberlist.VetoException("alone");
                   }
                 })
-        .run(
-            context ->
-                assertThat(context.getStartupFailure())
-                    .rootCause()
-                    .isInstanceOf(NotEnoughSeedsException.class));
+        .run(context ->
+            assertThat(context.getStartupFailure())
+                .rootCause()
+                .isInstanceOf(NotEnoughSeedsException.class));
 
     assertThat(Ports.isFree(port)).isTrue();
     awaitNoThreadOf("a");
@@ -195,11 +187,8 @@ class LifecycleTest {
             "memberlist.join.seeds=127.0.0.1:" + Ports.free(),
             "memberlist.join.timeout=400ms",
             "memberlist.join.fail-fast=true")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasCauseInstanceOf(NoSeedReachableException.class));
+        .run(context ->
+            assertThat(context).getFailure().hasCauseInstanceOf(NoSeedReachableException.class));
   }
 
   @Test
@@ -223,22 +212,20 @@ class LifecycleTest {
             "memberlist.bind-port=" + port,
             "memberlist.join.seeds=" + own,
             "memberlist.join.fail-fast=true")
-        .run(
-            context -> {
-              await().until(() -> joining(context).attempts() > 0);
-              assertThat(joining(context).joined()).isFalse();
-              assertThat(joining(context).failures())
-                  .containsEntry(own, "only this node itself answered");
-              await()
-                  .untilAsserted(
-                      () ->
-                          assertThat(output)
-                              .contains("This node is alone: no other member answered, at " + own));
+        .run(context -> {
+          await().until(() -> joining(context).attempts() > 0);
+          assertThat(joining(context).joined()).isFalse();
+          assertThat(joining(context).failures())
+              .containsEntry(own, "only this node itself answered");
+          await()
+              .untilAsserted(() ->
+                  assertThat(output)
+                      .contains("This node is alone: no other member answered, at " + own));
 
-              other("b").join(List.of(own));
+          other("b").join(List.of(own));
 
-              await().until(() -> joining(context).joined());
-            });
+          await().until(() -> joining(context).joined());
+        });
   }
 
   @Test
@@ -248,12 +235,11 @@ class LifecycleTest {
     await().until(() -> first.numMembers() == 2);
     runner()
         .withPropertyValues("memberlist.name=orders-1", "memberlist.join.seeds=" + address(first))
-        .run(
-            context -> {
-              await().until(() -> output.toString().contains("attempt 1: the name orders-1"));
-              assertThat(joining(context).joined()).isFalse();
-              assertThat(context.getBean(Memberlist.class).numMembers()).isEqualTo(1);
-            });
+        .run(context -> {
+          await().until(() -> output.toString().contains("attempt 1: the name orders-1"));
+          assertThat(joining(context).joined()).isFalse();
+          assertThat(context.getBean(Memberlist.class).numMembers()).isEqualTo(1);
+        });
 
     assertThat(output)
         .contains(
@@ -270,20 +256,19 @@ class LifecycleTest {
     runner()
         .withPropertyValues("memberlist.join.seeds=" + address(first))
         .withBean(MemberlistConfigCustomizer.class, () -> config -> config.nameUnlessTaken(name))
-        .run(
-            context -> {
-              var node = context.getBean(Memberlist.class);
-              await().until(() -> joining(context).joined());
-              await().until(() -> first.numMembers() == 2);
+        .run(context -> {
+          var node = context.getBean(Memberlist.class);
+          await().until(() -> joining(context).joined());
+          await().until(() -> first.numMembers() == 2);
 
-              var unique = node.config().name();
-              assertThat(unique).matches(name + "-[0-9a-f]{8}");
-              assertThat(first.node(unique)).isPresent();
+          var unique = node.config().name();
+          assertThat(unique).matches(name + "-[0-9a-f]{8}");
+          assertThat(first.node(unique)).isPresent();
 
-              node.shutdown();
-              node.start();
-              assertThat(node.localNode().name()).as("in its next life").isEqualTo(unique);
-            });
+          node.shutdown();
+          node.start();
+          assertThat(node.localNode().name()).as("in its next life").isEqualTo(unique);
+        });
   }
 
   @Test
@@ -295,10 +280,8 @@ class LifecycleTest {
         .withBean(
             ApplicationListener.class,
             () -> (ApplicationListener<MemberlistEvent>) event -> events.add(event))
-        .run(
-            context ->
-                await()
-                    .until(() -> events.stream().anyMatch(e -> e instanceof JoinAbandonedEvent)));
+        .run(context ->
+            await().until(() -> events.stream().anyMatch(e -> e instanceof JoinAbandonedEvent)));
 
     var failures =
         events.stream()
@@ -323,12 +306,11 @@ class LifecycleTest {
     var b = other("b");
     runner()
         .withPropertyValues("memberlist.name=a", "memberlist.join.seeds=" + address(b))
-        .run(
-            context -> {
-              await().until(() -> b.node("a").isPresent());
-              var a = context.getBean(Memberlist.class);
-              await().until(() -> a.node("b").isPresent()); // whom it does not know it cannot tell
-            });
+        .run(context -> {
+          await().until(() -> b.node("a").isPresent());
+          var a = context.getBean(Memberlist.class);
+          await().until(() -> a.node("b").isPresent()); // whom it does not know it cannot tell
+        });
 
     await()
         .untilAsserted(
@@ -344,11 +326,10 @@ class LifecycleTest {
     runner()
         .withPropertyValues("memberlist.name=a", "memberlist.join.seeds=" + address(b))
         .withBean(MergeDelegate.class, () -> mergesOnlyAtTheStop)
-        .run(
-            context -> {
-              await().until(() -> b.node("a").isPresent());
-              lifecycle.set(context.getBean(MemberlistLifecycle.class));
-            });
+        .run(context -> {
+          await().until(() -> b.node("a").isPresent());
+          lifecycle.set(context.getBean(MemberlistLifecycle.class));
+        });
 
     await().until(() -> b.node("a").orElseThrow().state().deadOrLeft());
     assertThat(b.node("a").orElseThrow().state()).isEqualTo(NodeState.LEFT);
@@ -370,12 +351,11 @@ class LifecycleTest {
     runner()
         .withPropertyValues("memberlist.leave.timeout=1h")
         .withBean(SeedProvider.class, () -> neverAnswers)
-        .run(
-            context -> {
-              context.getBean(MemberlistLifecycle.class).stop(() -> {});
+        .run(context -> {
+          context.getBean(MemberlistLifecycle.class).stop(() -> {});
 
-              await().until(() -> cancelled.getCount() == 0);
-            });
+          await().until(() -> cancelled.getCount() == 0);
+        });
   }
 
   @Test
@@ -398,15 +378,13 @@ class LifecycleTest {
   void withoutAutoStartupTheNodeWaitsToBeStarted() {
     runner()
         .withPropertyValues("memberlist.name=a", "memberlist.auto-startup=false")
-        .run(
-            context -> {
-              var memberlist = context.getBean(Memberlist.class);
-              assertThat(memberlist.status()).isEqualTo(Memberlist.Status.STOPPED);
-              await()
-                  .until(() -> threadsOf("a").stream().allMatch(name -> name.endsWith("-events")));
-              context.getBean(MemberlistLifecycle.class).start();
-              assertThat(memberlist.status()).isEqualTo(Memberlist.Status.RUNNING);
-            });
+        .run(context -> {
+          var memberlist = context.getBean(Memberlist.class);
+          assertThat(memberlist.status()).isEqualTo(Memberlist.Status.STOPPED);
+          await().until(() -> threadsOf("a").stream().allMatch(name -> name.endsWith("-events")));
+          context.getBean(MemberlistLifecycle.class).start();
+          assertThat(memberlist.status()).isEqualTo(Memberlist.Status.RUNNING);
+        });
   }
 
   @Test
@@ -418,14 +396,13 @@ class LifecycleTest {
             "memberlist.auto-startup=false",
             "memberlist.rejoin.enabled=false",
             "memberlist.join.seeds=" + address(b))
-        .run(
-            context -> {
-              context.getBean(MemberlistLifecycle.class).start();
+        .run(context -> {
+          context.getBean(MemberlistLifecycle.class).start();
 
-              await()
-                  .untilAsserted(
-                      () -> assertThat(context.getBean(Memberlist.class).node("b")).isPresent());
-            });
+          await()
+              .untilAsserted(
+                  () -> assertThat(context.getBean(Memberlist.class).node("b")).isPresent());
+        });
   }
 
   @Test
@@ -433,13 +410,12 @@ class LifecycleTest {
     var b = other("b");
     runner()
         .withPropertyValues("memberlist.name=a", "memberlist.auto-startup=false")
-        .run(
-            context -> {
-              var memberlist = context.getBean(Memberlist.class);
-              memberlist.start();
-              memberlist.join(List.of(address(b)));
-              await().until(() -> b.node("a").isPresent()); // a seed answers before it merges
-            });
+        .run(context -> {
+          var memberlist = context.getBean(Memberlist.class);
+          memberlist.start();
+          memberlist.join(List.of(address(b)));
+          await().until(() -> b.node("a").isPresent()); // a seed answers before it merges
+        });
 
     await()
         .untilAsserted(
@@ -449,15 +425,14 @@ class LifecycleTest {
   @Test
   void aNodeThatHasLeftBeginsANewLife() {
     runner()
-        .run(
-            context -> {
-              var memberlist = context.getBean(Memberlist.class);
-              memberlist.leave(java.time.Duration.ofSeconds(10));
+        .run(context -> {
+          var memberlist = context.getBean(Memberlist.class);
+          memberlist.leave(java.time.Duration.ofSeconds(10));
 
-              context.getBean(MemberlistLifecycle.class).start();
+          context.getBean(MemberlistLifecycle.class).start();
 
-              assertThat(memberlist.status()).isEqualTo(Memberlist.Status.RUNNING);
-            });
+          assertThat(memberlist.status()).isEqualTo(Memberlist.Status.RUNNING);
+        });
   }
 
   @Test
@@ -469,24 +444,22 @@ class LifecycleTest {
         .withBean(
             ApplicationListener.class,
             () -> (ApplicationListener<MemberlistEvent>) event -> events.add(event))
-        .run(
-            context -> {
-              var memberlist = context.getBean(Memberlist.class);
-              var name = memberlist.config().name();
-              await().until(() -> b.node(name).isPresent());
+        .run(context -> {
+          var memberlist = context.getBean(Memberlist.class);
+          var name = memberlist.config().name();
+          await().until(() -> b.node(name).isPresent());
 
-              ((ConfigurableApplicationContext) context.getSourceApplicationContext()).stop();
-              assertThat(memberlist.status()).isEqualTo(Memberlist.Status.STOPPED);
-              awaitNoThreadOf(name);
-              ((ConfigurableApplicationContext) context.getSourceApplicationContext()).start();
+          ((ConfigurableApplicationContext) context.getSourceApplicationContext()).stop();
+          assertThat(memberlist.status()).isEqualTo(Memberlist.Status.STOPPED);
+          awaitNoThreadOf(name);
+          ((ConfigurableApplicationContext) context.getSourceApplicationContext()).start();
 
-              assertThat(memberlist.config().name()).isEqualTo(name);
-              await()
-                  .until(
-                      () ->
-                          b.node(name).orElseThrow().state() == NodeState.ALIVE
-                              && memberlist.numMembers() == 2);
-            });
+          assertThat(memberlist.config().name()).isEqualTo(name);
+          await()
+              .until(() ->
+                  b.node(name).orElseThrow().state() == NodeState.ALIVE
+                      && memberlist.numMembers() == 2);
+        });
 
     assertThat(events)
         .extracting(MemberlistEvent::getSequence)
@@ -502,17 +475,15 @@ class LifecycleTest {
     for (int i = 0; i < 2; i++) {
       runner()
           .withPropertyValues("memberlist.name=first", "memberlist.bind-port=" + port)
-          .run(
-              first ->
-                  runner()
-                      .withPropertyValues(
-                          "memberlist.name=second", "memberlist.join.seeds=127.0.0.1:" + port)
-                      .run(
-                          second -> {
-                            await().until(() -> joining(second).joined());
-                            var node = first.getBean(Memberlist.class); // learns it a moment later
-                            await().until(() -> node.node("second").isPresent());
-                          }));
+          .run(first ->
+              runner()
+                  .withPropertyValues(
+                      "memberlist.name=second", "memberlist.join.seeds=127.0.0.1:" + port)
+                  .run(second -> {
+                    await().until(() -> joining(second).joined());
+                    var node = first.getBean(Memberlist.class); // learns it a moment later
+                    await().until(() -> node.node("second").isPresent());
+                  }));
       assertThat(Ports.isFree(port)).isTrue();
       awaitNoThreadOf("first");
       awaitNoThreadOf("second");
@@ -532,13 +503,12 @@ class LifecycleTest {
                   virtual.add(Thread.currentThread().toString());
                   return List.of("127.0.0.1:1");
                 })
-        .run(
-            context -> {
-              await().until(() -> !virtual.isEmpty());
-              var streams = context.getBean(Memberlist.class).config().streamThreads();
-              assertThat(streams).isNotNull();
-              assertThat(streams.newThread(() -> {}).toString()).startsWith("VirtualThread");
-            });
+        .run(context -> {
+          await().until(() -> !virtual.isEmpty());
+          var streams = context.getBean(Memberlist.class).config().streamThreads();
+          assertThat(streams).isNotNull();
+          assertThat(streams.newThread(() -> {}).toString()).startsWith("VirtualThread");
+        });
 
     assertThat(virtual.get(0)).startsWith("VirtualThread").contains("memberlist-a-join");
   }

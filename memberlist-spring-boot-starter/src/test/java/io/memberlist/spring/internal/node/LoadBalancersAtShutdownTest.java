@@ -69,18 +69,17 @@ class LoadBalancersAtShutdownTest {
             "memberlist.leave.propagation-delay=0")
         .withBean(Background.class)
         .withBean(Registry.class)
-        .run(
-            context -> {
-              var client = context.getBean(LoadBalancerClient.class);
-              var factory = context.getBean(LoadBalancerClientFactory.class);
-              Runnable call =
-                  () -> {
-                    ports.add(client.choose("stock").getPort());
-                    balancers.add(factory.getInstance("stock"));
-                  };
-              call.run();
-              context.getBean(Background.class).task = call;
-            });
+        .run(context -> {
+          var client = context.getBean(LoadBalancerClient.class);
+          var factory = context.getBean(LoadBalancerClientFactory.class);
+          Runnable call =
+              () -> {
+                ports.add(client.choose("stock").getPort());
+                balancers.add(factory.getInstance("stock"));
+              };
+          call.run();
+          context.getBean(Background.class).task = call;
+        });
 
     assertThat(ports).containsExactly(8081, 8081);
     assertThat(balancers).hasSize(1);

@@ -71,11 +71,10 @@ class LoggingTest {
   /** Of the node's own threads, and of the one that starts and stops it. */
   private List<ILoggingEvent> linesOf(String node) {
     return lines.stream()
-        .filter(
-            line ->
-                line.getThreadName().startsWith("memberlist-" + node + "-")
-                    || facts(line).getOrDefault("memberlist.node", "").equals(node)
-                        && !line.getThreadName().startsWith("memberlist-"))
+        .filter(line ->
+            line.getThreadName().startsWith("memberlist-" + node + "-")
+                || facts(line).getOrDefault("memberlist.node", "").equals(node)
+                    && !line.getThreadName().startsWith("memberlist-"))
         .toList();
   }
 
@@ -112,14 +111,13 @@ class LoggingTest {
             "memberlist.name=facts",
             "memberlist.probe-interval=0", // a busy machine makes suspects
             "memberlist.join.seeds=" + address(b))
-        .run(
-            context -> {
-              var node = context.getBean(Memberlist.class);
-              await().until(() -> node.numMembers() == 2);
-              b.leave(Duration.ofSeconds(10));
-              await().until(() -> node.numMembers() == 1);
-              await().until(() -> linesOf("facts").size() == 3);
-            });
+        .run(context -> {
+          var node = context.getBean(Memberlist.class);
+          await().until(() -> node.numMembers() == 2);
+          b.leave(Duration.ofSeconds(10));
+          await().until(() -> node.numMembers() == 1);
+          await().until(() -> linesOf("facts").size() == 3);
+        });
 
     var told = linesOf("facts");
     assertThat(facts(told.get(0)))
@@ -148,21 +146,19 @@ class LoggingTest {
             "memberlist.probe-interval=200ms",
             "memberlist.probe-timeout=100ms",
             "memberlist.join.seeds=" + address(b))
-        .run(
-            context -> {
-              var node = context.getBean(Memberlist.class);
-              await().until(() -> node.numMembers() == 2);
-              b.shutdown();
-              await().until(() -> node.numMembers() == 1);
-            });
+        .run(context -> {
+          var node = context.getBean(Memberlist.class);
+          await().until(() -> node.numMembers() == 2);
+          b.shutdown();
+          await().until(() -> node.numMembers() == 1);
+        });
 
     assertThat(linesOf("reasons"))
         .extracting(LoggingTest::facts)
-        .anySatisfy(
-            facts ->
-                assertThat(facts)
-                    .containsEntry("memberlist.state", "suspect")
-                    .containsEntry("memberlist.reason", "no ack"))
+        .anySatisfy(facts ->
+            assertThat(facts)
+                .containsEntry("memberlist.state", "suspect")
+                .containsEntry("memberlist.reason", "no ack"))
         .anySatisfy(facts -> assertThat(facts).containsEntry("memberlist.state", "dead"));
   }
 

@@ -44,9 +44,8 @@ class MetadataTest {
     var properties = properties();
 
     assertThat(properties).isNotEmpty();
-    properties.forEach(
-        (name, property) ->
-            assertThat(property.get("description")).as(name).asString().matches("(?s)[A-Z].*\\."));
+    properties.forEach((name, property) ->
+        assertThat(property.get("description")).as(name).asString().matches("(?s)[A-Z].*\\."));
   }
 
   @Test
@@ -64,21 +63,20 @@ class MetadataTest {
     var properties = properties();
     var differing = new ArrayList<String>();
 
-    lan.forEach(
-        (setting, value) -> {
-          if (value.equals(wan.get(setting)) && value.equals(local.get(setting))) {
-            return;
-          }
-          differing.add(setting);
-          var property = properties.get(PropertyNames.of(setting));
-          assertThat(property.get("defaultValue")).as(setting).isNull();
-          assertThat(property.get("description"))
-              .asString()
-              .endsWith(
-                  "Default: %s (lan), %s (wan), %s (local)."
-                      .formatted(
-                          written(value), written(wan.get(setting)), written(local.get(setting))));
-        });
+    lan.forEach((setting, value) -> {
+      if (value.equals(wan.get(setting)) && value.equals(local.get(setting))) {
+        return;
+      }
+      differing.add(setting);
+      var property = properties.get(PropertyNames.of(setting));
+      assertThat(property.get("defaultValue")).as(setting).isNull();
+      assertThat(property.get("description"))
+          .asString()
+          .endsWith(
+              "Default: %s (lan), %s (wan), %s (local)."
+                  .formatted(
+                      written(value), written(wan.get(setting)), written(local.get(setting))));
+    });
 
     assertThat(differing).hasSizeGreaterThan(8);
   }
@@ -93,23 +91,22 @@ class MetadataTest {
     var properties = properties();
     Nodes.runner()
         .withPropertyValues("memberlist.auto-startup=false")
-        .run(
-            context -> {
-              var settings = PropertiesTest.settings(context.getBean(Config.class));
-              for (var setting :
-                  List.of("suspicionMaxTimeoutMult", "handoffQueueDepth", "limits.streams")) {
-                assertThat(properties.get(PropertyNames.of(setting)).get("defaultValue"))
-                    .as(setting)
-                    .hasToString(settings.get(setting));
-              }
-              for (var setting :
-                  List.of("deadNodeReclaimTime", "queueCheckInterval", "rejoin.interval")) {
-                var text = properties.get(PropertyNames.of(setting)).get("defaultValue").toString();
-                assertThat(DurationStyle.detectAndParse(text))
-                    .as(setting)
-                    .isEqualTo(Duration.parse("PT" + settings.get(setting)));
-              }
-            });
+        .run(context -> {
+          var settings = PropertiesTest.settings(context.getBean(Config.class));
+          for (var setting :
+              List.of("suspicionMaxTimeoutMult", "handoffQueueDepth", "limits.streams")) {
+            assertThat(properties.get(PropertyNames.of(setting)).get("defaultValue"))
+                .as(setting)
+                .hasToString(settings.get(setting));
+          }
+          for (var setting :
+              List.of("deadNodeReclaimTime", "queueCheckInterval", "rejoin.interval")) {
+            var text = properties.get(PropertyNames.of(setting)).get("defaultValue").toString();
+            assertThat(DurationStyle.detectAndParse(text))
+                .as(setting)
+                .isEqualTo(Duration.parse("PT" + settings.get(setting)));
+          }
+        });
   }
 
   @Test

@@ -185,12 +185,11 @@ public enum Moment {
   /** Returns once a task has begun, which does the work after the signal. */
   private static void begin(Executor executor, CompletableFuture<Void> signal, Runnable work) {
     var begun = new CompletableFuture<Void>();
-    executor.execute(
-        () -> {
-          begun.complete(null);
-          signal.join();
-          work.run();
-        });
+    executor.execute(() -> {
+      begun.complete(null);
+      signal.join();
+      work.run();
+    });
     begun.join();
   }
 

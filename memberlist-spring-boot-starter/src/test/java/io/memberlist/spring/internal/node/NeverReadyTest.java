@@ -28,14 +28,13 @@ class NeverReadyTest {
             "memberlist.discovery.port=80",
             "memberlist.leave.enabled=false",
             "memberlist.trusted-network=true")
-        .run(
-            context -> {
-              if (ends) {
-                AvailabilityChangeEvent.publish(
-                    context.getSourceApplicationContext(), ReadinessState.ACCEPTING_TRAFFIC);
-              }
-              cluster.advance(NeverReady.PATIENCE.multipliedBy(3));
-            });
+        .run(context -> {
+          if (ends) {
+            AvailabilityChangeEvent.publish(
+                context.getSourceApplicationContext(), ReadinessState.ACCEPTING_TRAFFIC);
+          }
+          cluster.advance(NeverReady.PATIENCE.multipliedBy(3));
+        });
 
     assertThat(log.getAll().lines().filter(line -> line.contains("discovery.follow-readiness")))
         .hasSize(ends ? 0 : 1);

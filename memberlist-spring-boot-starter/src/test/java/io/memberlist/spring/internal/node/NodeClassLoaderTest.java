@@ -33,12 +33,11 @@ class NodeClassLoaderTest {
         .withUserConfiguration(LikeTomcat.class)
         .withConfiguration(AutoConfigurations.of(MemberlistAutoConfiguration.class))
         .withPropertyValues("memberlist.standalone=true", "memberlist.name=filtered")
-        .run(
-            context ->
-                assertThat(Thread.getAllStackTraces().keySet())
-                    .filteredOn(thread -> thread.getName().equals("memberlist-filtered-core"))
-                    .singleElement()
-                    .extracting(Thread::getContextClassLoader)
-                    .isSameAs(context.getClassLoader()));
+        .run(context ->
+            assertThat(Thread.getAllStackTraces().keySet())
+                .filteredOn(thread -> thread.getName().equals("memberlist-filtered-core"))
+                .singleElement()
+                .extracting(Thread::getContextClassLoader)
+                .isSameAs(context.getClassLoader()));
   }
 }

@@ -85,14 +85,13 @@ class ObservationTest {
       node.leave(Duration.ofSeconds(10));
 
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(observed(application))
-                      .containsExactly(
-                          "memberlist.join [outcome=success] [attempt=1]",
-                          "memberlist.send [outcome=success] [memberlist.target=peer]",
-                          "memberlist.join [outcome=failure] [attempt=2]",
-                          "memberlist.leave [outcome=success] []"));
+          .untilAsserted(() ->
+              assertThat(observed(application))
+                  .containsExactly(
+                      "memberlist.join [outcome=success] [attempt=1]",
+                      "memberlist.send [outcome=success] [memberlist.target=peer]",
+                      "memberlist.join [outcome=failure] [attempt=2]",
+                      "memberlist.leave [outcome=success] []"));
       assertThat(application.get("/actuator/prometheus").text())
           .contains("memberlist_send_seconds_count{error=\"none\",outcome=\"success\"} 1")
           .doesNotContain("memberlist_target");

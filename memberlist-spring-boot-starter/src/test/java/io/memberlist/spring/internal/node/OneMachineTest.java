@@ -66,15 +66,12 @@ class OneMachineTest {
 
   @Test
   void theSecondInstanceTakesAFreePortAndJoinsTheFirst(CapturedOutput output) {
-    instance.run(
-        first ->
-            instance.run(
-                second -> {
-                  await().until(() -> node(first).numMembers() == 2);
-                  assertThat(node(first).localNode().address().getPort()).isEqualTo(7946);
-                  assertThat(output)
-                      .contains("free port " + node(second).localNode().address().getPort());
-                }));
+    instance.run(first ->
+        instance.run(second -> {
+          await().until(() -> node(first).numMembers() == 2);
+          assertThat(node(first).localNode().address().getPort()).isEqualTo(7946);
+          assertThat(output).contains("free port " + node(second).localNode().address().getPort());
+        }));
   }
 
   @Test
@@ -82,13 +79,11 @@ class OneMachineTest {
     // The port is still free when this one is configured, and taken when it starts.
     instance
         .withPropertyValues("memberlist.auto-startup=false")
-        .run(
-            slow ->
-                instance.run(
-                    fast -> {
-                      slow.getBean(MemberlistLifecycle.class).start();
-                      await().until(() -> node(fast).numMembers() == 2);
-                    }));
+        .run(slow ->
+            instance.run(fast -> {
+              slow.getBean(MemberlistLifecycle.class).start();
+              await().until(() -> node(fast).numMembers() == 2);
+            }));
   }
 
   @ParameterizedTest
@@ -112,9 +107,8 @@ class OneMachineTest {
 
   private void assertFails(ApplicationContextRunner runner) throws IOException {
     try (var unused = takePort()) {
-      runner.run(
-          context ->
-              assertThat(context).getFailure().hasCauseInstanceOf(TransportBindException.class));
+      runner.run(context ->
+          assertThat(context).getFailure().hasCauseInstanceOf(TransportBindException.class));
     }
   }
 }

@@ -228,9 +228,8 @@ class OwnWiringTest {
   <T> void aDelegateThatTheConfigLacksIsReportedOnce(Class<T> kind) {
     var application =
         application(OwnConfig.class)
-            .initializers(
-                (GenericApplicationContext context) ->
-                    context.registerBean("watcher", kind, () -> mock(kind)));
+            .initializers((GenericApplicationContext context) ->
+                context.registerBean("watcher", kind, () -> mock(kind)));
 
     assertThat(warningsOf(application))
         .singleElement()

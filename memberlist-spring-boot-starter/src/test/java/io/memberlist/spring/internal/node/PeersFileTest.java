@@ -51,25 +51,23 @@ class PeersFileTest {
     assertThat(written()).isEqualTo("b/" + address(b) + "\n");
 
     application()
-        .run(
-            context ->
-                await()
-                    .untilAsserted(
-                        () -> assertThat(context.getBean(Memberlist.class).node("b")).isPresent()));
+        .run(context ->
+            await()
+                .untilAsserted(
+                    () -> assertThat(context.getBean(Memberlist.class).node("b")).isPresent()));
   }
 
   @Test
   void theLastToStopFindsTheOthersAgainWithoutWaitingForThem() {
     var b = peers.start("b");
     application()
-        .run(
-            context -> {
-              var a = context.getBean(Memberlist.class);
-              b.join(List.of(address(a)));
-              await().until(() -> a.numMembers() == 2);
-              b.leave(Duration.ofSeconds(10));
-              await().until(() -> a.numMembers() == 1);
-            });
+        .run(context -> {
+          var a = context.getBean(Memberlist.class);
+          b.join(List.of(address(a)));
+          await().until(() -> a.numMembers() == 2);
+          b.leave(Duration.ofSeconds(10));
+          await().until(() -> a.numMembers() == 1);
+        });
     var port = b.config().bindPort();
     b.shutdown();
     application()
@@ -88,30 +86,27 @@ class PeersFileTest {
     var c = peers.start("c");
     application()
         .withPropertyValues("memberlist.join.seeds=" + address(b) + "," + address(c))
-        .run(
-            context -> {
-              await().until(() -> written().equals(line(b) + line(c)));
-              b.leave(Duration.ofSeconds(10));
-              await().until(() -> written().equals(line(c)));
-            });
+        .run(context -> {
+          await().until(() -> written().equals(line(b) + line(c)));
+          b.leave(Duration.ofSeconds(10));
+          await().until(() -> written().equals(line(c)));
+        });
   }
 
   @Test
   void aContextThatStopsAndStartsFindsTheOthersWithoutSeeds() {
     application()
-        .run(
-            context -> {
-              var a = context.getBean(Memberlist.class);
-              peers.join("b", address(a));
-              await().until(() -> a.node("b").isPresent());
+        .run(context -> {
+          var a = context.getBean(Memberlist.class);
+          peers.join("b", address(a));
+          await().until(() -> a.node("b").isPresent());
 
-              var application =
-                  (ConfigurableApplicationContext) context.getSourceApplicationContext();
-              application.stop();
-              application.start();
+          var application = (ConfigurableApplicationContext) context.getSourceApplicationContext();
+          application.stop();
+          application.start();
 
-              await().until(() -> a.numMembers() == 2);
-            });
+          await().until(() -> a.numMembers() == 2);
+        });
   }
 
   @Tag("long")
@@ -123,15 +118,14 @@ class PeersFileTest {
 
     application()
         .withPropertyValues("memberlist.join.retry.max-retries=0", "memberlist.rejoin.interval=1s")
-        .run(
-            context -> {
-              var board = context.getBean(JoinBoard.class);
-              await().until(() -> board.status().attempts() == 1);
-              await().until(() -> stranger.statistics().get(Metric.TCP_ACCEPT) >= 3);
+        .run(context -> {
+          var board = context.getBean(JoinBoard.class);
+          await().until(() -> board.status().attempts() == 1);
+          await().until(() -> stranger.statistics().get(Metric.TCP_ACCEPT) >= 3);
 
-              assertThat(board.status().failures()).containsOnlyKeys(entry);
-              assertThat(stranger.allNodes()).hasSize(1);
-            });
+          assertThat(board.status().failures()).containsOnlyKeys(entry);
+          assertThat(stranger.allNodes()).hasSize(1);
+        });
   }
 
   private static String line(Memberlist node) {

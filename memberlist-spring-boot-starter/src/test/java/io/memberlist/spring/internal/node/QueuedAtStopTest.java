@@ -88,10 +88,8 @@ class QueuedAtStopTest {
       if (calls.get() % 100 == 0) {
         await()
             .pollInterval(Duration.ofMillis(10))
-            .until(
-                () ->
-                    closing.getState() == Thread.State.TIMED_WAITING
-                        || callsAtNextPhase.get() >= 0);
+            .until(() ->
+                closing.getState() == Thread.State.TIMED_WAITING || callsAtNextPhase.get() >= 0);
       }
       calls.incrementAndGet();
     }
@@ -100,11 +98,10 @@ class QueuedAtStopTest {
   @Test
   void theInstancesOwnEventsReachItsListenersHoweverManyBatchesTheyMake(CapturedOutput output) {
     withWebServer()
-        .run(
-            context -> {
-              var publisher = context.getBean(ClusterEventPublisher.class);
-              IntStream.range(0, 1000).forEach(number -> publisher.publish(note(number)));
-            });
+        .run(context -> {
+          var publisher = context.getBean(ClusterEventPublisher.class);
+          IntStream.range(0, 1000).forEach(number -> publisher.publish(note(number)));
+        });
 
     assertThat(callsAtNextPhase).hasValue(1000);
     assertThat(output).doesNotContain(STILL_RUNNING);
@@ -113,11 +110,10 @@ class QueuedAtStopTest {
   @Test
   void requestsThatWaitForAFreeHandlerAreAnswered() {
     withWebServer()
-        .run(
-            context -> {
-              var requests = context.getBean(ClusterRequests.class);
-              IntStream.range(0, 101).forEach(number -> requests.askAll(new Square(number)));
-            });
+        .run(context -> {
+          var requests = context.getBean(ClusterRequests.class);
+          IntStream.range(0, 101).forEach(number -> requests.askAll(new Square(number)));
+        });
 
     assertThat(callsAtNextPhase).hasValue(101);
   }

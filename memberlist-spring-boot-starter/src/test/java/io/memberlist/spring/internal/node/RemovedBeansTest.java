@@ -92,12 +92,11 @@ class RemovedBeansTest {
     void define(String name, Supplier<Object> supplier) {
       var definition = new RootBeanDefinition(supplier.get().getClass());
       definition.setAutowireCandidate(false);
-      definition.setInstanceSupplier(
-          () -> {
-            var bean = supplier.get();
-            created.put(name, new WeakReference<>(bean));
-            return bean;
-          });
+      definition.setInstanceSupplier(() -> {
+        var bean = supplier.get();
+        created.put(name, new WeakReference<>(bean));
+        return bean;
+      });
       beans.registerBeanDefinition(name, definition);
     }
 
@@ -112,11 +111,10 @@ class RemovedBeansTest {
   void noKindOfBeanStaysInTheHeap(boolean starter) {
     try (var application = AllFeatures.start(Tenants.class, "memberlist.enabled=" + starter)) {
       var tenants = application.context().getBean(Tenants.class);
-      KINDS.forEach(
-          (kind, supplier) -> {
-            tenants.define("late " + kind, supplier);
-            tenants.beans.getBean("late " + kind);
-          });
+      KINDS.forEach((kind, supplier) -> {
+        tenants.define("late " + kind, supplier);
+        tenants.beans.getBean("late " + kind);
+      });
       assertThat(tenants.inHeap()).hasSize(2 * KINDS.size());
 
       tenants.created.keySet().forEach(tenants.beans::removeBeanDefinition);

@@ -60,20 +60,17 @@ class RestartEventsTest {
     runner()
         .withConfiguration(AutoConfigurations.of(MemberlistCoordinatorAutoConfiguration.class))
         .withPropertyValues("memberlist.discovery.enabled=" + discovery)
-        .run(
-            context -> {
-              var node = context.getBean(Memberlist.class);
-              var first = node.localNode().tags().get(ServiceTags.LIFE);
+        .run(context -> {
+          var node = context.getBean(Memberlist.class);
+          var first = node.localNode().tags().get(ServiceTags.LIFE);
 
-              context.getBean(NodeTags.class).put("colour", "red");
-              node.updateNode(LIMIT);
-              assertThat(node.localNode().tags().get(ServiceTags.LIFE)).isEqualTo(first);
+          context.getBean(NodeTags.class).put("colour", "red");
+          node.updateNode(LIMIT);
+          assertThat(node.localNode().tags().get(ServiceTags.LIFE)).isEqualTo(first);
 
-              restart(context, () -> {});
-              assertThat(node.localNode().tags().get(ServiceTags.LIFE))
-                  .isNotNull()
-                  .isNotEqualTo(first);
-            });
+          restart(context, () -> {});
+          assertThat(node.localNode().tags().get(ServiceTags.LIFE)).isNotNull().isNotEqualTo(first);
+        });
   }
 
   @Test
@@ -105,11 +102,10 @@ class RestartEventsTest {
     runner()
         .withConfiguration(AutoConfigurations.of(MemberlistCoordinatorAutoConfiguration.class))
         .withBean(FillingDelegate.class)
-        .run(
-            context ->
-                assertThat(context.getBean(Memberlist.class).localNode().tags())
-                    .containsKeys("own", ServiceTags.APP)
-                    .doesNotContainKey(ServiceTags.LIFE));
+        .run(context ->
+            assertThat(context.getBean(Memberlist.class).localNode().tags())
+                .containsKeys("own", ServiceTags.APP)
+                .doesNotContainKey(ServiceTags.LIFE));
   }
 
   @Test
@@ -140,26 +136,25 @@ class RestartEventsTest {
     runner()
         .withPropertyValues("memberlist.join.seeds=" + address(seed))
         .withBean(EventRecorder.class, () -> recorder)
-        .run(
-            context -> {
-              await().until(() -> !heardOf("leaver").isEmpty() && !heardOf("restarter").isEmpty());
+        .run(context -> {
+          await().until(() -> !heardOf("leaver").isEmpty() && !heardOf("restarter").isEmpty());
 
-              restart(
-                  context,
-                  () -> {
-                    leaver.leave(LIMIT);
-                    leaver.shutdown();
-                    life.set("two");
-                    restarter.updateNode(LIMIT);
-                    await().until(() -> seed.numMembers() == 2);
-                  });
+          restart(
+              context,
+              () -> {
+                leaver.leave(LIMIT);
+                leaver.shutdown();
+                life.set("two");
+                restarter.updateNode(LIMIT);
+                await().until(() -> seed.numMembers() == 2);
+              });
 
-              await().until(() -> heardOf("restarter").size() == 3);
-              await().until(() -> heardOf("leaver").size() == 2);
-              assertThat(heardOf("leaver")).containsExactly("JOINED", "LEFT");
-              assertThat(heardOf("restarter")).containsExactly("JOINED", "LEFT", "JOINED");
-              assertThat(heardOf("seed")).containsOnly("JOINED");
-            });
+          await().until(() -> heardOf("restarter").size() == 3);
+          await().until(() -> heardOf("leaver").size() == 2);
+          assertThat(heardOf("leaver")).containsExactly("JOINED", "LEFT");
+          assertThat(heardOf("restarter")).containsExactly("JOINED", "LEFT", "JOINED");
+          assertThat(heardOf("seed")).containsOnly("JOINED");
+        });
   }
 
   @Test
@@ -168,13 +163,12 @@ class RestartEventsTest {
     runner()
         .withPropertyValues("memberlist.join.seeds=" + address(seed))
         .withBean(EventRecorder.class, () -> recorder)
-        .run(
-            context -> {
-              await().until(() -> !heardOf("seed").isEmpty());
+        .run(context -> {
+          await().until(() -> !heardOf("seed").isEmpty());
 
-              restart(context, seed::shutdown);
+          restart(context, seed::shutdown);
 
-              await().until(() -> heardOf("seed").equals(List.of("JOINED", "LEFT")));
-            });
+          await().until(() -> heardOf("seed").equals(List.of("JOINED", "LEFT")));
+        });
   }
 }

@@ -257,13 +257,12 @@ class RestartTest {
             "memberlist.join.retry.jitter=0")) {
       application.memberlist().leave(Duration.ofSeconds(10));
       await()
-          .until(
-              () ->
-                  !application
-                      .context()
-                      .getBean(EventRecorder.class)
-                      .of(NodeLeftEvent.class)
-                      .isEmpty());
+          .until(() ->
+              !application
+                  .context()
+                  .getBean(EventRecorder.class)
+                  .of(NodeLeftEvent.class)
+                  .isEmpty());
 
       fail();
 

@@ -102,13 +102,12 @@ class SlimTest {
         .withBean(
             ApplicationListener.class,
             () -> (ApplicationListener<MemberlistStartedEvent>) started::add)
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed();
-              assertThat(context.getBean(Memberlist.class).status())
-                  .isEqualTo(Memberlist.Status.RUNNING);
-              await().until(() -> started.size() == 1);
-            });
+        .run(context -> {
+          assertThat(context).hasNotFailed();
+          assertThat(context.getBean(Memberlist.class).status())
+              .isEqualTo(Memberlist.Status.RUNNING);
+          await().until(() -> started.size() == 1);
+        });
   }
 
   @Test

@@ -32,13 +32,12 @@ class StandaloneTest {
             "memberlist.join.seeds=" + address(b),
             "memberlist.join.fail-fast=true")
         .withBean(SeedProvider.class, () -> () -> List.of(address(b)))
-        .run(
-            context -> {
-              var node = context.getBean(Memberlist.class);
-              assertThat(node.localNode().addressText()).startsWith("127.0.0.1:");
-              assertThat(context.getBean(JoinBoard.class).status().attempts()).isZero();
-              assertThat(context.getBean(Seeds.class).get()).isEmpty();
-            });
+        .run(context -> {
+          var node = context.getBean(Memberlist.class);
+          assertThat(node.localNode().addressText()).startsWith("127.0.0.1:");
+          assertThat(context.getBean(JoinBoard.class).status().attempts()).isZero();
+          assertThat(context.getBean(Seeds.class).get()).isEmpty();
+        });
   }
 
   @ParameterizedTest
@@ -57,10 +56,9 @@ class StandaloneTest {
 
     application
         .withPropertyValues("memberlist.standalone=true")
-        .run(
-            context ->
-                assertThat(context.getBean(Memberlist.class).keyring().orElseThrow().size())
-                    .isPositive());
+        .run(context ->
+            assertThat(context.getBean(Memberlist.class).keyring().orElseThrow().size())
+                .isPositive());
     application.run(context -> assertThat(context).hasFailed());
   }
 

@@ -195,11 +195,10 @@ class StartAndStopTest {
 
   static Stream<Arguments> table() {
     return Stream.of(Feature.values())
-        .flatMap(
-            feature ->
-                Stream.of(Moment.values())
-                    .filter(feature::worksAt)
-                    .map(moment -> Arguments.of(feature, moment)));
+        .flatMap(feature ->
+            Stream.of(Moment.values())
+                .filter(feature::worksAt)
+                .map(moment -> Arguments.of(feature, moment)));
   }
 
   @ParameterizedTest(name = "{0} at {1}")
@@ -232,11 +231,10 @@ class StartAndStopTest {
               var use = feature.injected(beans);
               return () -> outcome.completeAsync(() -> run(use, number), Runnable::run);
             })
-        .run(
-            context -> {
-              node.set(context.getBean(Memberlist.class));
-              await().until(() -> node.get().node("other").isPresent());
-            });
+        .run(context -> {
+          node.set(context.getBean(Memberlist.class));
+          await().until(() -> node.get().node("other").isPresent());
+        });
 
     assertThat(outcome).isCompletedWithValue(number);
     assertThat(node.get().status()).isEqualTo(Memberlist.Status.STOPPED);

@@ -50,8 +50,7 @@ class TakenConfigNameTest {
   void aConfigThatSpringWouldNotInjectLeavesTheStartersInPlace(Class<?> beans) {
     runner
         .withUserConfiguration(beans)
-        .run(
-            context ->
-                assertThat(context.getBean(Memberlist.class).config().name()).isEqualTo("a"));
+        .run(context ->
+            assertThat(context.getBean(Memberlist.class).config().name()).isEqualTo("a"));
   }
 }

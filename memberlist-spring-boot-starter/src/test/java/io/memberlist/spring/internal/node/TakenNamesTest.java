@@ -37,15 +37,13 @@ class TakenNamesTest {
   void keysStayMasked() {
     runner
         .withBean("memberlistSanitizingFunction", SanitizingFunction.class, () -> data -> data)
-        .run(
-            context -> {
-              var sanitizer = new Sanitizer(context.getBeanProvider(SanitizingFunction.class));
+        .run(context -> {
+          var sanitizer = new Sanitizer(context.getBeanProvider(SanitizingFunction.class));
 
-              assertThat(
-                      sanitizer.sanitize(
-                          new SanitizableData(null, "memberlist.secret-key", KEY), true))
-                  .isEqualTo(SanitizableData.SANITIZED_VALUE);
-            });
+          assertThat(
+                  sanitizer.sanitize(new SanitizableData(null, "memberlist.secret-key", KEY), true))
+              .isEqualTo(SanitizableData.SANITIZED_VALUE);
+        });
   }
 
   @Test
@@ -53,9 +51,7 @@ class TakenNamesTest {
     runner
         .withBean(ObservationRegistry.class, ObservationRegistry::create)
         .withBean("memberlistObservation", Object.class)
-        .run(
-            context ->
-                assertThat(context.getBean(Memberlist.class))
-                    .isInstanceOf(ObservedMemberlist.class));
+        .run(context ->
+            assertThat(context.getBean(Memberlist.class)).isInstanceOf(ObservedMemberlist.class));
   }
 }

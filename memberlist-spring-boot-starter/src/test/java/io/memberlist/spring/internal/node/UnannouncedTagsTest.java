@@ -40,67 +40,63 @@ class UnannouncedTagsTest {
 
   @Test
   void aTagThatKeepsChangingIsNamedOnceAfter30SecondsAndStaysUnannounced(CapturedOutput log) {
-    run(
-        (tags, node) -> {
-          for (int second = 0; second < 100; second++) {
-            if (second != 30) {
-              assertThat(warnings(log)).hasSize(second < 30 ? 0 : 1);
-            }
-            tags.put("load", "value-" + second);
-            cluster.advance(ofSeconds(1));
-          }
-          assertThat(node.localNode().tags()).doesNotContainKey("load");
-          node.updateNode(ofSeconds(5));
-          tags.put("role", "worker");
-          cluster.advance(ofMinutes(2));
-        });
+    run((tags, node) -> {
+      for (int second = 0; second < 100; second++) {
+        if (second != 30) {
+          assertThat(warnings(log)).hasSize(second < 30 ? 0 : 1);
+        }
+        tags.put("load", "value-" + second);
+        cluster.advance(ofSeconds(1));
+      }
+      assertThat(node.localNode().tags()).doesNotContainKey("load");
+      node.updateNode(ofSeconds(5));
+      tags.put("role", "worker");
+      cluster.advance(ofMinutes(2));
+    });
 
     assertThat(warnings(log)).singleElement().asString().contains("WARN", "[load]");
   }
 
   @Test
   void aRemovedTagIsNamedAlsoAfterARestart(CapturedOutput log) {
-    run(
-        (tags, node) -> {
-          tags.put("role", "worker");
-          node.shutdown();
-          node.start();
-          tags.remove("zone");
-          cluster.advance(ofSeconds(31));
-        });
+    run((tags, node) -> {
+      tags.put("role", "worker");
+      node.shutdown();
+      node.start();
+      tags.remove("zone");
+      cluster.advance(ofSeconds(31));
+    });
 
     assertThat(warnings(log)).singleElement().asString().contains("[zone]");
   }
 
   @Test
   void changesThatAreAnnouncedOrTakenBackInTimeCauseNoWarning(CapturedOutput log) {
-    run(
-        (tags, node) -> {
-          for (int load = 0; load < 5; load++) {
-            tags.put("load", "value-" + load);
-            cluster.advance(ofSeconds(29));
-            node.updateNode(ofSeconds(5));
-          }
-          tags.remove("zone");
-          tags.put("zone", "east");
-          tags.remove("unknown");
-          cluster.advance(ofMinutes(2));
-        });
+    run((tags, node) -> {
+      for (int load = 0; load < 5; load++) {
+        tags.put("load", "value-" + load);
+        cluster.advance(ofSeconds(29));
+        node.updateNode(ofSeconds(5));
+      }
+      tags.remove("zone");
+      tags.put("zone", "east");
+      tags.remove("unknown");
+      cluster.advance(ofMinutes(2));
+    });
 
     assertThat(warnings(log)).isEmpty();
   }
 
   @Test
   void noWarningFollowsALeaveOrAStop(CapturedOutput log) {
-    run(
-        (tags, node) -> {
-          tags.put("role", "worker");
-          node.leave(ofSeconds(5));
-          cluster.advance(ofMinutes(2));
-          node.shutdown();
-          node.start();
-          tags.put("role", "none");
-        });
+    run((tags, node) -> {
+      tags.put("role", "worker");
+      node.leave(ofSeconds(5));
+      cluster.advance(ofMinutes(2));
+      node.shutdown();
+      node.start();
+      tags.put("role", "none");
+    });
     cluster.advance(ofMinutes(2));
 
     assertThat(warnings(log)).isEmpty();

@@ -110,31 +110,29 @@ class FirstRunTest {
   void runsOnceMoreIfItHasAsked() {
     runner
         .withBean(Guarded.class)
-        .run(
-            context -> {
-              var runs = runsBeforeTheStart(context);
+        .run(context -> {
+          var runs = runsBeforeTheStart(context);
 
-              divideKeys(context);
+          divideKeys(context);
 
-              await().atMost(LONG).until(() -> runs.size() >= 7);
-              assertThat(runs.subList(4, runs.size()))
-                  .containsExactlyInAnyOrder("key true", "shards [0, 1]", "trigger true");
-            });
+          await().atMost(LONG).until(() -> runs.size() >= 7);
+          assertThat(runs.subList(4, runs.size()))
+              .containsExactlyInAnyOrder("key true", "shards [0, 1]", "trigger true");
+        });
   }
 
   @Test
   void doesNotRunAgainOnceItIsCancelled() {
-    runner.run(
-        context -> {
-          var runs = runsBeforeTheStart(context);
-          context
-              .getBean(ScheduledAnnotationBeanPostProcessor.class)
-              .getScheduledTasks()
-              .forEach(ScheduledTask::cancel);
+    runner.run(context -> {
+      var runs = runsBeforeTheStart(context);
+      context
+          .getBean(ScheduledAnnotationBeanPostProcessor.class)
+          .getScheduledTasks()
+          .forEach(ScheduledTask::cancel);
 
-          divideKeys(context);
+      divideKeys(context);
 
-          assertThat(runs).hasSize(4);
-        });
+      assertThat(runs).hasSize(4);
+    });
   }
 }

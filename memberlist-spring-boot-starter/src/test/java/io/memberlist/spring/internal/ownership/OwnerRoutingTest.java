@@ -126,18 +126,17 @@ class OwnerRoutingTest {
   void theEndpointAndTheMetersShowTheDivision() {
     var meters = one.context().getBean(MeterRegistry.class);
     await()
-        .untilAsserted(
-            () -> {
-              var json = one.get("/actuator/memberlist").json();
-              assertThat(json.at("/coordinator").isString()).isTrue();
-              assertThat(json.at("/ownership/status").asString()).isEqualTo("OWNING");
-              assertThat(json.at("/ownership/instances")).hasToString("[\"one\",\"two\"]");
-              assertThat(json.at("/ownership/shards/outbox/mine"))
-                  .hasSize(2)
-                  .isEqualTo(json.at("/ownership/shards/outbox/owners/one"));
-              assertThat(meters.get("memberlist.ownership.instances").gauge().value()).isEqualTo(2);
-              assertThat(meters.get("memberlist.ownership.owning").gauge().value()).isEqualTo(1);
-            });
+        .untilAsserted(() -> {
+          var json = one.get("/actuator/memberlist").json();
+          assertThat(json.at("/coordinator").isString()).isTrue();
+          assertThat(json.at("/ownership/status").asString()).isEqualTo("OWNING");
+          assertThat(json.at("/ownership/instances")).hasToString("[\"one\",\"two\"]");
+          assertThat(json.at("/ownership/shards/outbox/mine"))
+              .hasSize(2)
+              .isEqualTo(json.at("/ownership/shards/outbox/owners/one"));
+          assertThat(meters.get("memberlist.ownership.instances").gauge().value()).isEqualTo(2);
+          assertThat(meters.get("memberlist.ownership.owning").gauge().value()).isEqualTo(1);
+        });
   }
 
   @RestController

@@ -69,26 +69,19 @@ class ClusterRequestsTest {
                 new FilteredClassLoader("tools.jackson", "com.fasterxml"));
     var web = runner.withPropertyValues("memberlist.name=web", "spring.application.name=web");
     shop(runner, "a")
-        .run(
-            a ->
-                shop(runner, "b")
-                    .run(
-                        b ->
-                            web.run(
-                                caller -> {
-                                  assertThat(caller.getBeansOfType(ClusterEventCodec.class))
-                                      .hasSize(jackson ? 1 : 0);
-                                  var requests = caller.getBean(ClusterRequests.class);
-                                  join(a, b, caller);
-                                  askOne(requests, a.getBean(Memberlist.class).localNode());
-                                  askAll(requests);
-                                  askOwners(
-                                      requests,
-                                      a.getBean(Ownership.class),
-                                      b.getBean(Ownership.class));
-                                  assertThat(NodeOwnership.ifTakingPart(caller.getBeanFactory()))
-                                      .isEmpty();
-                                })));
+        .run(a ->
+            shop(runner, "b")
+                .run(b ->
+                    web.run(caller -> {
+                      assertThat(caller.getBeansOfType(ClusterEventCodec.class))
+                          .hasSize(jackson ? 1 : 0);
+                      var requests = caller.getBean(ClusterRequests.class);
+                      join(a, b, caller);
+                      askOne(requests, a.getBean(Memberlist.class).localNode());
+                      askAll(requests);
+                      askOwners(requests, a.getBean(Ownership.class), b.getBean(Ownership.class));
+                      assertThat(NodeOwnership.ifTakingPart(caller.getBeanFactory())).isEmpty();
+                    })));
   }
 
   @Test
@@ -96,28 +89,23 @@ class ClusterRequestsTest {
     var unnamed = Shop.RUNNER.withBean(OwnMetadata.class);
     var named = shop(Shop.RUNNER, "web").withPropertyValues("spring.application.name=web");
     shop(unnamed, "a")
-        .run(
-            a ->
-                shop(unnamed, "b")
-                    .run(
-                        b ->
-                            named.run(
-                                web -> {
-                                  join(a, b, web);
+        .run(a ->
+            shop(unnamed, "b")
+                .run(b ->
+                    named.run(web -> {
+                      join(a, b, web);
 
-                                  var answers =
-                                      a.getBean(ClusterRequests.class)
-                                          .askAll(new Shop.WhoAsks())
-                                          .join();
-                                  assertThat(answers.values()).containsOnlyKeys("a", "b");
-                                  assertThat(answers.isComplete()).isTrue();
-                                  assertThat(
-                                          web.getBean(ClusterRequests.class)
-                                              .askAll(new Shop.WhoAsks())
-                                              .join()
-                                              .values())
-                                      .containsOnlyKeys("web");
-                                })));
+                      var answers =
+                          a.getBean(ClusterRequests.class).askAll(new Shop.WhoAsks()).join();
+                      assertThat(answers.values()).containsOnlyKeys("a", "b");
+                      assertThat(answers.isComplete()).isTrue();
+                      assertThat(
+                              web.getBean(ClusterRequests.class)
+                                  .askAll(new Shop.WhoAsks())
+                                  .join()
+                                  .values())
+                          .containsOnlyKeys("web");
+                    })));
   }
 
   static class OwnMetadata implements Delegate {
@@ -186,44 +174,40 @@ class ClusterRequestsTest {
     shop(Shop.RUNNER, "a")
         .withBean(SimpleMeterRegistry.class)
         .withPropertyValues("memberlist.requests.max-open=1", "memberlist.requests.max-size=100B")
-        .run(
-            context -> {
-              var requests = context.getBean(ClusterRequests.class);
-              var held = requests.askAll(new Shop.Hold(""));
+        .run(context -> {
+          var requests = context.getBean(ClusterRequests.class);
+          var held = requests.askAll(new Shop.Hold(""));
 
-              assertThatExceptionOfType(RejectedExecutionException.class)
-                  .isThrownBy(() -> requests.askAll(new Shop.WhoAsks()))
-                  .withMessageContaining("memberlist.requests.max-open");
-              assertThatIllegalArgumentException()
-                  .isThrownBy(() -> requests.askAll(new Shop.Hold("x".repeat(100))))
-                  .withMessageContaining("memberlist.requests.max-size from 100 bytes");
-              context.getBean(Shop.class).released.complete(null);
-              assertThat(held.join().isComplete()).isTrue();
+          assertThatExceptionOfType(RejectedExecutionException.class)
+              .isThrownBy(() -> requests.askAll(new Shop.WhoAsks()))
+              .withMessageContaining("memberlist.requests.max-open");
+          assertThatIllegalArgumentException()
+              .isThrownBy(() -> requests.askAll(new Shop.Hold("x".repeat(100))))
+              .withMessageContaining("memberlist.requests.max-size from 100 bytes");
+          context.getBean(Shop.class).released.complete(null);
+          assertThat(held.join().isComplete()).isTrue();
 
-              var meters = context.getBean(MeterRegistry.class);
-              var answers = meters.get("memberlist.requests.answers").tag("outcome", "value");
-              assertThat(answers.functionCounter().count()).isOne();
-              assertThat(meters.get("memberlist.requests.handled").functionCounter().count())
-                  .isOne();
-              assertThat(meters.get("memberlist.requests.refused").functionCounter().count())
-                  .isEqualTo(2);
-            });
+          var meters = context.getBean(MeterRegistry.class);
+          var answers = meters.get("memberlist.requests.answers").tag("outcome", "value");
+          assertThat(answers.functionCounter().count()).isOne();
+          assertThat(meters.get("memberlist.requests.handled").functionCounter().count()).isOne();
+          assertThat(meters.get("memberlist.requests.refused").functionCounter().count())
+              .isEqualTo(2);
+        });
   }
 
   @Test
   void aRequestEndsWithItsTimeoutAndNeedsARunningNode() {
     shop(Shop.RUNNER, "a")
-        .run(
-            context -> {
-              var requests =
-                  context.getBean(ClusterRequests.class).withTimeout(Duration.ofMillis(200));
+        .run(context -> {
+          var requests = context.getBean(ClusterRequests.class).withTimeout(Duration.ofMillis(200));
 
-              assertThat(requests.askAll(new Shop.Hold("")).join().values()).isEmpty();
-              context.getBean(Memberlist.class).shutdown();
-              assertThatIllegalStateException()
-                  .isThrownBy(() -> requests.askAll(new Shop.WhoAsks()))
-                  .withMessageContaining("not running");
-            });
+          assertThat(requests.askAll(new Shop.Hold("")).join().values()).isEmpty();
+          context.getBean(Memberlist.class).shutdown();
+          assertThatIllegalStateException()
+              .isThrownBy(() -> requests.askAll(new Shop.WhoAsks()))
+              .withMessageContaining("not running");
+        });
   }
 
   @ClusterRequest("pay")
@@ -248,15 +232,14 @@ class ClusterRequestsTest {
                 new FilteredClassLoader("tools.jackson", "com.fasterxml"));
     runner
         .withBean(Till.class)
-        .run(
-            context -> {
-              var local = context.getBean(Memberlist.class).localNode();
-              var requests = context.getBean(ClusterRequests.class);
+        .run(context -> {
+          var local = context.getBean(Memberlist.class).localNode();
+          var requests = context.getBean(ClusterRequests.class);
 
-              assertThat(failure(requests.ask(local, new PayWithText("confidential"))))
-                  .startsWith("BAD_REQUEST")
-                  .contains("PayWithNumber", "Both applications need the same version");
-            });
+          assertThat(failure(requests.ask(local, new PayWithText("confidential"))))
+              .startsWith("BAD_REQUEST")
+              .contains("PayWithNumber", "Both applications need the same version");
+        });
 
     assertThat(log).contains("Could not answer request 'pay'").doesNotContain("confidential");
   }
@@ -277,14 +260,13 @@ class ClusterRequestsTest {
   void aRequestThatJacksonCannotCreateFailsWithARemedy() {
     Shop.RUNNER
         .withBean(Bank.class)
-        .run(
-            context -> {
-              var local = context.getBean(Memberlist.class).localNode();
-              var request = new Charge(new DebitCard("confidential"));
+        .run(context -> {
+          var local = context.getBean(Memberlist.class).localNode();
+          var request = new Charge(new DebitCard("confidential"));
 
-              assertThat(failure(context.getBean(ClusterRequests.class).ask(local, request)))
-                  .contains("BAD_REQUEST", "Charge[\"card\"]", "a constructor or module")
-                  .doesNotContain("confidential");
-            });
+          assertThat(failure(context.getBean(ClusterRequests.class).ask(local, request)))
+              .contains("BAD_REQUEST", "Charge[\"card\"]", "a constructor or module")
+              .doesNotContain("confidential");
+        });
   }
 }

@@ -49,15 +49,14 @@ class HandlersTest {
 
   @Test
   void anApplicationThatNeitherAsksNorAnswersNeedsNoKeyAndCreatesNothing() {
-    Shop.RUNNER.run(
-        context -> {
-          assertThat(context.getBeanFactory().getSingletonNames())
-              .contains("memberlist")
-              .filteredOn(name -> !name.endsWith("AutoConfiguration")) // the scan
-              .noneMatch(name -> name.contains("Requests"));
-          // A name that is in use cannot be opened.
-          context.getBean(Memberlist.class).channel("memberlist.requests", (from, bytes) -> {});
-        });
+    Shop.RUNNER.run(context -> {
+      assertThat(context.getBeanFactory().getSingletonNames())
+          .contains("memberlist")
+          .filteredOn(name -> !name.endsWith("AutoConfiguration")) // the scan
+          .noneMatch(name -> name.contains("Requests"));
+      // A name that is in use cannot be opened.
+      context.getBean(Memberlist.class).channel("memberlist.requests", (from, bytes) -> {});
+    });
   }
 
   interface Greeter {
@@ -108,15 +107,14 @@ class HandlersTest {
   void proxiedLazyAndScopedBeansAnswerThroughTheirProxies() {
     Shop.RUNNER
         .withUserConfiguration(Proxied.class)
-        .run(
-            context -> {
-              var requests = context.getBean(ClusterRequests.class);
+        .run(context -> {
+          var requests = context.getBean(ClusterRequests.class);
 
-              assertThat(requests.askAll(new WhoAsks()).join().values())
-                  .containsValue("hello through the proxy");
-              assertThat(requests.askAll(new Survey()).join().values()).containsValue(2);
-              assertThat(requests.askAll(new Confirm(false)).join().isComplete()).isTrue();
-            });
+          assertThat(requests.askAll(new WhoAsks()).join().values())
+              .containsValue("hello through the proxy");
+          assertThat(requests.askAll(new Survey()).join().values()).containsValue(2);
+          assertThat(requests.askAll(new Confirm(false)).join().isComplete()).isTrue();
+        });
   }
 
   @Test
@@ -124,11 +122,10 @@ class HandlersTest {
     Shop.RUNNER
         .withBean("one", Counting.class)
         .withBean("two", Counting.class)
-        .run(
-            context ->
-                assertThat(context.getStartupFailure())
-                    .hasMessageContainingAll(
-                        "'survey' can have only one handler", "bean 'one'", "bean 'two'"));
+        .run(context ->
+            assertThat(context.getStartupFailure())
+                .hasMessageContainingAll(
+                    "'survey' can have only one handler", "bean 'one'", "bean 'two'"));
   }
 
   @Test

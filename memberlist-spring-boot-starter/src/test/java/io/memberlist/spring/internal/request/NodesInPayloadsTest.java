@@ -53,7 +53,8 @@ class NodesInPayloadsTest {
       """
       {"name":"a","address":"10.0.0.7:7946","state":"SUSPECT","tags":{"rack":"r7"},\
       "incarnation":4294967295,"since":"2026-03-01T10:15:04.120000007Z","rtt":"PT0.002S",\
-      "protocol":{"min":1,"max":5,"current":2},"delegateProtocol":{"min":3,"max":6,"current":4}}""";
+      "protocol":{"min":1,"max":5,"current":2},"delegateProtocol":{"min":3,"max":6,"current":4}}\
+      """;
 
   private static final ApplicationContextRunner RUNNER =
       new ApplicationContextRunner()
@@ -93,11 +94,10 @@ class NodesInPayloadsTest {
 
   private static Codec<Object> answers(ApplicationContextRunner runner) {
     var codec = new AtomicReference<ClusterEventCodec>();
-    runner.run(
-        context -> {
-          codec.set(context.getBean(ClusterEventCodec.class));
-          var unused = codec.get().write(""); // takes the mapper from the open context
-        });
+    runner.run(context -> {
+      codec.set(context.getBean(ClusterEventCodec.class));
+      var unused = codec.get().write(""); // takes the mapper from the open context
+    });
     return new Payloads(List.of(codec.get()), 10_000).typeOf(WhoWasSeen.class).answer();
   }
 
@@ -196,14 +196,13 @@ class NodesInPayloadsTest {
 
   @Test
   void aNodeCanCarryItsClassAsDefaultTypingWantsIt() {
-    RUNNER.run(
-        context -> {
-          var codec = context.getBean(ClusterEventCodec.class);
-          var json = codec.write(new Typed(NODE));
+    RUNNER.run(context -> {
+      var codec = context.getBean(ClusterEventCodec.class);
+      var json = codec.write(new Typed(NODE));
 
-          assertThat(json).asString(UTF_8).contains("io.memberlist.Node", FORM.substring(1));
-          assertThat(codec.read(json, Typed.class).value()).isEqualTo(NODE);
-        });
+      assertThat(json).asString(UTF_8).contains("io.memberlist.Node", FORM.substring(1));
+      assertThat(codec.read(json, Typed.class).value()).isEqualTo(NODE);
+    });
   }
 
   @Test

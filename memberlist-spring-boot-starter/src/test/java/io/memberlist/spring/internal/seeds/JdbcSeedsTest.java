@@ -47,17 +47,16 @@ class JdbcSeedsTest {
     var failFast = "memberlist.join.fail-fast=true";
     Instances.named("a", database)
         .withPropertyValues(failFast)
-        .run(
-            a -> {
-              Instances.named("b", database)
-                  .withPropertyValues(failFast)
-                  .run(b -> assertThat(members(b)).isEqualTo(2));
-              assertThat(names(database)).containsExactly("a");
+        .run(a -> {
+          Instances.named("b", database)
+              .withPropertyValues(failFast)
+              .run(b -> assertThat(members(b)).isEqualTo(2));
+          assertThat(names(database)).containsExactly("a");
 
-              var registry = new SimpleMeterRegistry();
-              a.getBean(MeterBinder.class).bindTo(registry);
-              assertThat(registry.get("memberlist.join.jdbc.age").gauge().value()).isPositive();
-            });
+          var registry = new SimpleMeterRegistry();
+          a.getBean(MeterBinder.class).bindTo(registry);
+          assertThat(registry.get("memberlist.join.jdbc.age").gauge().value()).isPositive();
+        });
   }
 
   @Test
@@ -67,12 +66,11 @@ class JdbcSeedsTest {
           .renew(new Row("", stranger.localNode().addressText(), "gone"));
 
       Instances.named("a", database)
-          .run(
-              a -> {
-                await().until(() -> log.getOut().contains("no answer to this name"));
-                assertThat(members(a)).isOne();
-                assertThat(stranger.numMembers()).isOne();
-              });
+          .run(a -> {
+            await().until(() -> log.getOut().contains("no answer to this name"));
+            assertThat(members(a)).isOne();
+            assertThat(stranger.numMembers()).isOne();
+          });
     }
   }
 
@@ -106,15 +104,14 @@ class JdbcSeedsTest {
   void aNodeHasARowOnlyWhileItRuns() {
     Instances.named("a", database)
         .withPropertyValues("memberlist.join.jdbc.expiry=1s")
-        .run(
-            a -> {
-              await().until(() -> names(database).size() == 1);
-              var node = a.getBean(Memberlist.class);
-              node.shutdown();
-              await().until(() -> names(database).isEmpty());
-              node.start();
-              await().until(() -> names(database).size() == 1);
-            });
+        .run(a -> {
+          await().until(() -> names(database).size() == 1);
+          var node = a.getBean(Memberlist.class);
+          node.shutdown();
+          await().until(() -> names(database).isEmpty());
+          node.start();
+          await().until(() -> names(database).size() == 1);
+        });
   }
 
   @Test
@@ -122,11 +119,10 @@ class JdbcSeedsTest {
     var answer = new CountDownLatch(1);
     var hanging = mock(DataSource.class);
     when(hanging.getConnection())
-        .then(
-            call -> {
-              answer.await();
-              throw new AssertionError("the database never answers");
-            });
+        .then(call -> {
+          answer.await();
+          throw new AssertionError("the database never answers");
+        });
     try (var node = plain("a")) {
       var table = new SeedTable(hanging, properties);
       var seeds = new JdbcSeeds(table, () -> node, properties, Thread::new, Duration.ofMillis(20));
@@ -196,11 +192,10 @@ class JdbcSeedsTest {
         .run(a -> assertThat(a).getFailure().hasStackTraceContaining("@MemberlistDataSource"));
     Instances.named("a", database)
         .withPropertyValues("memberlist.join.jdbc.table-name=a b", "memberlist.join.jdbc.expiry=20")
-        .run(
-            a ->
-                assertThat(a)
-                    .getFailure()
-                    .hasStackTraceContaining("must be [schema.]table")
-                    .hasStackTraceContaining("must be at least 1s"));
+        .run(a ->
+            assertThat(a)
+                .getFailure()
+                .hasStackTraceContaining("must be [schema.]table")
+                .hasStackTraceContaining("must be at least 1s"));
   }
 }

@@ -50,13 +50,12 @@ class PostgresSeedsTest extends SeedTableContract {
   @Test
   void byDefaultNoTableIsCreatedAndOneLineSaysWhatToDo(CapturedOutput log) {
     Instances.named("a", dataSource())
-        .run(
-            a -> {
-              await().until(() -> log.getOut().contains("Cannot use the table of seeds"));
-              assertThat(log.getOut())
-                  .contains("relation \"memberlist_seeds\" does not exist")
-                  .contains("'memberlist.join.jdbc.initialize-schema' to 'always'");
-            });
+        .run(a -> {
+          await().until(() -> log.getOut().contains("Cannot use the table of seeds"));
+          assertThat(log.getOut())
+              .contains("relation \"memberlist_seeds\" does not exist")
+              .contains("'memberlist.join.jdbc.initialize-schema' to 'always'");
+        });
   }
 
   @Test
@@ -83,27 +82,25 @@ class PostgresSeedsTest extends SeedTableContract {
   @Test
   void anOutageStopsNeitherTheClusterNorAStartAndTheNewInstanceJoinsAfterIt(CapturedOutput log) {
     instance("a")
-        .run(
-            a -> {
-              await().until(() -> !Sql.run(dataSource(), "TABLE memberlist_seeds").isEmpty());
-              instance("b").run(b -> joinAfterOutage(() -> members(a), log));
-            });
+        .run(a -> {
+          await().until(() -> !Sql.run(dataSource(), "TABLE memberlist_seeds").isEmpty());
+          instance("b").run(b -> joinAfterOutage(() -> members(a), log));
+        });
   }
 
   private void joinAfterOutage(IntSupplier members, CapturedOutput log) throws Exception {
     await().until(() -> members.getAsInt() == 2);
     server.stop();
     instance("c")
-        .run(
-            c -> {
-              try {
-                await().until(() -> log.getOut().split("Cannot use the table").length > 3);
-                assertThat(c).hasNotFailed();
-                assertThat(members.getAsInt()).isEqualTo(2);
-              } finally {
-                server.start();
-              }
-              await().until(() -> members(c) == 3 && log.getOut().contains("available again"));
-            });
+        .run(c -> {
+          try {
+            await().until(() -> log.getOut().split("Cannot use the table").length > 3);
+            assertThat(c).hasNotFailed();
+            assertThat(members.getAsInt()).isEqualTo(2);
+          } finally {
+            server.start();
+          }
+          await().until(() -> members(c) == 3 && log.getOut().contains("available again"));
+        });
   }
 }

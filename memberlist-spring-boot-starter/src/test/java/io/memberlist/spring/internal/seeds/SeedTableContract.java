@@ -144,11 +144,10 @@ abstract class SeedTableContract {
     var together = new CyclicBarrier(rows.size());
     var starts = new ArrayList<Callable<List<Row>>>();
     for (var row : rows) {
-      starts.add(
-          () -> {
-            together.await();
-            return table().renew(row);
-          });
+      starts.add(() -> {
+        together.await();
+        return table().renew(row);
+      });
     }
     var threads = Executors.newCachedThreadPool();
     var seen = threads.invokeAll(starts);

@@ -150,10 +150,9 @@ class TestcontainersTest {
   void containersAreSeedsByTheirImageOrByName(Class<?> configuration, int port) {
     runner
         .withUserConfiguration(configuration)
-        .run(
-            context ->
-                assertThat(context.getBean(MemberlistConnectionDetails.class).getSeeds())
-                    .containsExactly("127.0.0.1:" + port));
+        .run(context ->
+            assertThat(context.getBean(MemberlistConnectionDetails.class).getSeeds())
+                .containsExactly("127.0.0.1:" + port));
   }
 
   @ImportTestcontainers
@@ -165,11 +164,10 @@ class TestcontainersTest {
   void otherContainersAreNone() {
     runner
         .withUserConfiguration(Other.class)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .isInstanceOf(ConnectionDetailsNotFoundException.class));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .isInstanceOf(ConnectionDetailsNotFoundException.class));
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -191,18 +189,17 @@ class TestcontainersTest {
         .withPropertyValues(
             "peer.port=" + peer.localNode().address().getPort(),
             "memberlist.join.seeds=no-such-host.invalid")
-        .run(
-            context -> {
-              await().until(() -> context.getBean(Memberlist.class).numMembers() == 2);
-              var container = context.getBean(Container.class);
-              assertThat(container.starts).isEqualTo(1);
+        .run(context -> {
+          await().until(() -> context.getBean(Memberlist.class).numMembers() == 2);
+          var container = context.getBean(Container.class);
+          assertThat(container.starts).isEqualTo(1);
 
-              container.stop();
+          container.stop();
 
-              assertThat(context.getBean(MemberlistConnectionDetails.class).getSeeds())
-                  .containsExactly(peer.localNode().addressText());
-              assertThat(container.starts).as("a test has stopped it to see it fail").isEqualTo(1);
-            });
+          assertThat(context.getBean(MemberlistConnectionDetails.class).getSeeds())
+              .containsExactly(peer.localNode().addressText());
+          assertThat(container.starts).as("a test has stopped it to see it fail").isEqualTo(1);
+        });
   }
 
   @Test
@@ -216,9 +213,8 @@ class TestcontainersTest {
             "memberlist.auto-startup=false",
             "memberlist.join.seeds=192.0.2.7",
             "memberlist.trusted-network=true")
-        .run(
-            context ->
-                assertThat(context.getBean(MemberlistConnectionDetails.class).getSeeds())
-                    .containsExactly("192.0.2.7"));
+        .run(context ->
+            assertThat(context.getBean(MemberlistConnectionDetails.class).getSeeds())
+                .containsExactly("192.0.2.7"));
   }
 }

@@ -50,13 +50,12 @@ class BlockingTransactionsTest {
   private void transaction(int propagation, boolean commit, Runnable body) {
     var template = new TransactionTemplate(manager);
     template.setPropagationBehavior(propagation);
-    template.executeWithoutResult(
-        status -> {
-          body.run();
-          if (!commit) {
-            status.setRollbackOnly();
-          }
-        });
+    template.executeWithoutResult(status -> {
+      body.run();
+      if (!commit) {
+        status.setRollbackOnly();
+      }
+    });
   }
 
   private void evict(String cache) {

@@ -88,12 +88,11 @@ class CommitRepeatsTest {
   }
 
   private Mono<?> publish() {
-    return Mono.deferContextual(
-        context -> {
-          SubscriberTransactions.afterCommit(
-              context, repeats, () -> repeated.add("event"), () -> {}, () -> {});
-          return Mono.empty();
-        });
+    return Mono.deferContextual(context -> {
+      SubscriberTransactions.afterCommit(
+          context, repeats, () -> repeated.add("event"), () -> {}, () -> {});
+      return Mono.empty();
+    });
   }
 
   @Test

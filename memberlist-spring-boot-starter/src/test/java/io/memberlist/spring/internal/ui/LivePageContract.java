@@ -159,22 +159,21 @@ abstract class LivePageContract {
                 get("/memberlist/index.html"),
                 get("/memberlist/state"),
                 get("/memberlist/page.css")))
-        .allSatisfy(
-            answer -> {
-              assertThat(answer.headers().firstValue("Content-Security-Policy").orElse(""))
-                  .startsWith("default-src 'self'; base-uri 'none'");
-              assertThat(answer.headers().firstValue("Content-Security-Policy").orElse(""))
-                  .contains("require-trusted-types-for 'script'", "frame-ancestors 'none'");
-              assertThat(answer.headers().firstValue("X-Content-Type-Options")).contains("nosniff");
-              assertThat(answer.headers().firstValue("Referrer-Policy")).contains("no-referrer");
-              assertThat(answer.headers().firstValue("Cross-Origin-Opener-Policy"))
-                  .contains("same-origin");
-              assertThat(answer.headers().firstValue("Cross-Origin-Resource-Policy"))
-                  .contains("same-origin");
-              assertThat(answer.headers().firstValue("Permissions-Policy").orElse(""))
-                  .contains("camera=()");
-              assertThat(answer.headers().firstValue("Access-Control-Allow-Origin")).isEmpty();
-            });
+        .allSatisfy(answer -> {
+          assertThat(answer.headers().firstValue("Content-Security-Policy").orElse(""))
+              .startsWith("default-src 'self'; base-uri 'none'");
+          assertThat(answer.headers().firstValue("Content-Security-Policy").orElse(""))
+              .contains("require-trusted-types-for 'script'", "frame-ancestors 'none'");
+          assertThat(answer.headers().firstValue("X-Content-Type-Options")).contains("nosniff");
+          assertThat(answer.headers().firstValue("Referrer-Policy")).contains("no-referrer");
+          assertThat(answer.headers().firstValue("Cross-Origin-Opener-Policy"))
+              .contains("same-origin");
+          assertThat(answer.headers().firstValue("Cross-Origin-Resource-Policy"))
+              .contains("same-origin");
+          assertThat(answer.headers().firstValue("Permissions-Policy").orElse(""))
+              .contains("camera=()");
+          assertThat(answer.headers().firstValue("Access-Control-Allow-Origin")).isEmpty();
+        });
     assertThat(get("/memberlist").statusCode()).isEqualTo(308);
   }
 
@@ -203,9 +202,8 @@ abstract class LivePageContract {
       throws Exception {
     run(
         application()
-            .initializers(
-                context ->
-                    context.getBeanFactory().registerSingleton("slashes", slashRemover(redirects))),
+            .initializers(context ->
+                context.getBeanFactory().registerSingleton("slashes", slashRemover(redirects))),
         "memberlist.ui.enabled=true",
         "memberlist.ui.path=" + path + "/",
         "server.servlet.context-path=" + prefix,
@@ -462,9 +460,8 @@ abstract class LivePageContract {
     var clock = new SettableClock();
     run(
         application()
-            .initializers(
-                context ->
-                    ((GenericApplicationContext) context).registerBean(Clock.class, () -> clock)),
+            .initializers(context ->
+                ((GenericApplicationContext) context).registerBean(Clock.class, () -> clock)),
         "memberlist.ui.enabled=true");
     return clock;
   }
@@ -627,10 +624,8 @@ abstract class LivePageContract {
   /** Threads in the middle of writing to a page. */
   private static long writing() {
     return Thread.getAllStackTraces().values().stream()
-        .filter(
-            stack ->
-                Arrays.stream(stack)
-                    .anyMatch(frame -> frame.getClassName().endsWith(".PageClient")))
+        .filter(stack ->
+            Arrays.stream(stack).anyMatch(frame -> frame.getClassName().endsWith(".PageClient")))
         .count();
   }
 
@@ -650,11 +645,10 @@ abstract class LivePageContract {
     context.close();
 
     assertThat(streams)
-        .allSatisfy(
-            stream -> {
-              stream.awaitEnd();
-              assertThat(stream.await("bye").data()).isEqualTo("{\"reason\":\"shutdown\"}");
-            });
+        .allSatisfy(stream -> {
+          stream.awaitEnd();
+          assertThat(stream.await("bye").data()).isEqualTo("{\"reason\":\"shutdown\"}");
+        });
     assertThat(uiThreads()).isEmpty();
   }
 

@@ -74,15 +74,14 @@ class ApplicationHeadersTest {
             "memberlist.leave.enabled=false",
             "memberlist.secret-key=MDEyMzQ1Njc4OWFiY2RlZg==",
             "memberlist.websocket.enabled=true")
-        .run(
-            context -> {
-              var broker = context.getBean(SimpleBrokerMessageHandler.class);
-              setup.accept(broker);
-              broker.handleMessage(fromClient(SimpMessageType.CONNECT));
-              broker.handleMessage(fromClient(SimpMessageType.SUBSCRIBE));
-              ((SubscribableChannel) broker.getClientOutboundChannel()).subscribe(delivered::add);
-              test.accept(context.getBean(SimpMessagingTemplate.class));
-            });
+        .run(context -> {
+          var broker = context.getBean(SimpleBrokerMessageHandler.class);
+          setup.accept(broker);
+          broker.handleMessage(fromClient(SimpMessageType.CONNECT));
+          broker.handleMessage(fromClient(SimpMessageType.SUBSCRIBE));
+          ((SubscribableChannel) broker.getClientOutboundChannel()).subscribe(delivered::add);
+          test.accept(context.getBean(SimpMessagingTemplate.class));
+        });
   }
 
   private static Message<byte[]> fromClient(SimpMessageType type) {

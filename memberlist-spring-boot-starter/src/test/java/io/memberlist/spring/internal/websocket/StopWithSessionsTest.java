@@ -59,11 +59,10 @@ class StopWithSessionsTest {
       var watcher = new Client();
       watcher.connect(staying).subscribe("/topic/room", watcher);
       await()
-          .until(
-              () -> {
-                stopping.context().getBean(Room.class).say("hello");
-                return watcher.heard.contains("hello");
-              });
+          .until(() -> {
+            stopping.context().getBean(Room.class).say("hello");
+            return watcher.heard.contains("hello");
+          });
       for (int i = 0; i < 3; i++) {
         new Client().connect(stopping);
       }

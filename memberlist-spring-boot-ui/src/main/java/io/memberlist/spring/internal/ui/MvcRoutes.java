@@ -87,11 +87,10 @@ final class MvcRoutes {
         sse -> {
           var sink = new Sink(sse, disconnect);
           sse.onComplete(sink::ended);
-          sse.onError(
-              error -> {
-                sink.ended();
-                disconnect.onError(error);
-              });
+          sse.onError(error -> {
+            sink.ended();
+            disconnect.onError(error);
+          });
           if (!hub.open(view, traffic, lastEventId, sink)) {
             sse.complete();
           }

@@ -55,12 +55,11 @@ record PageState(Map<String, String> fields, Map<String, String> members) {
 
   private static Map<String, String> changed(Map<String, String> before, Map<String, String> now) {
     var changed = new LinkedHashMap<String, String>();
-    now.forEach(
-        (name, value) -> {
-          if (!value.equals(before.get(name))) {
-            changed.put(name, value);
-          }
-        });
+    now.forEach((name, value) -> {
+      if (!value.equals(before.get(name))) {
+        changed.put(name, value);
+      }
+    });
     return changed;
   }
 }

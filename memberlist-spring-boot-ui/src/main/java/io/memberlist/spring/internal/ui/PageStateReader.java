@@ -76,13 +76,12 @@ final class PageStateReader {
     var records = new LinkedHashMap<String, String>();
     nodes.stream()
         .sorted(Comparator.comparing(Node::name))
-        .forEach(
-            node -> {
-              var score = scores.get(node.name());
-              records.put(
-                  node.name(),
-                  cache.json(node, score, () -> member(node, localName, memberlist, score)));
-            });
+        .forEach(node -> {
+          var score = scores.get(node.name());
+          records.put(
+              node.name(),
+              cache.json(node, score, () -> member(node, localName, memberlist, score)));
+        });
     cache.retainOnly(records.keySet());
     return records;
   }

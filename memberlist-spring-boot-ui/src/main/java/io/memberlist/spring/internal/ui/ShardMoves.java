@@ -51,10 +51,9 @@ final class ShardMoves {
       return moves.values().stream().mapToInt(List::size).sum() + " shards moved";
     }
     return moves.entrySet().stream()
-        .map(
-            each ->
-                "%s moved from %s to %s"
-                    .formatted(numbers(each.getValue()), each.getKey().from(), each.getKey().to()))
+        .map(each ->
+            "%s moved from %s to %s"
+                .formatted(numbers(each.getValue()), each.getKey().from(), each.getKey().to()))
         .collect(Collectors.joining("; "));
   }
 

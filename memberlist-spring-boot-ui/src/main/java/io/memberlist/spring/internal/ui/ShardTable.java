@@ -42,14 +42,13 @@ public record ShardTable(String name, int count, IntFunction<Optional<Node>> own
       }
     }
     json.object().field("name", name).field("count", count).name("owners").array();
-    owners.forEach(
-        (member, numbers) -> {
-          json.object().field("n", member).field("count", numbers.size());
-          if (count <= MOST_LISTED) {
-            json.name("numbers").any(numbers);
-          }
-          json.endObject();
-        });
+    owners.forEach((member, numbers) -> {
+      json.object().field("n", member).field("count", numbers.size());
+      if (count <= MOST_LISTED) {
+        json.name("numbers").any(numbers);
+      }
+      json.endObject();
+    });
     json.endArray().endObject();
   }
 }

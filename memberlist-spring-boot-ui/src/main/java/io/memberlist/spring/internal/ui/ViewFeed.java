@@ -62,27 +62,25 @@ final class ViewFeed {
       }
       view.memberlist()
           .details(node.name())
-          .ifPresent(
-              details -> {
-                var deadline = details.suspicionDeadline();
-                if (deadline != null) {
-                  long left = Math.max(0, deadline.toEpochMilli() - now);
-                  current.put(node.name(), new Accusation(details.accusers(), left));
-                }
-              });
+          .ifPresent(details -> {
+            var deadline = details.suspicionDeadline();
+            if (deadline != null) {
+              long left = Math.max(0, deadline.toEpochMilli() - now);
+              current.put(node.name(), new Accusation(details.accusers(), left));
+            }
+          });
     }
-    current.forEach(
-        (name, accusation) -> {
-          var before = accusations.get(name);
-          if (before == null) {
-            recorder.suspicionTimeout(name, unconfirmedTimeoutMillis(view.memberlist()));
-          } else {
-            var added = new TreeSet<>(accusation.accusers());
-            before.accusers().forEach(added::remove);
-            added.forEach(
-                by -> recorder.confirmed(name, by, before.millisLeft(), accusation.millisLeft()));
-          }
-        });
+    current.forEach((name, accusation) -> {
+      var before = accusations.get(name);
+      if (before == null) {
+        recorder.suspicionTimeout(name, unconfirmedTimeoutMillis(view.memberlist()));
+      } else {
+        var added = new TreeSet<>(accusation.accusers());
+        before.accusers().forEach(added::remove);
+        added.forEach(
+            by -> recorder.confirmed(name, by, before.millisLeft(), accusation.millisLeft()));
+      }
+    });
     accusations = current;
   }
 

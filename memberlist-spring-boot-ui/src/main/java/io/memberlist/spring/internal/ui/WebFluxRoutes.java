@@ -100,12 +100,11 @@ final class WebFluxRoutes {
 
   private Mono<ServerResponse> owner(ServerRequest request) {
     return Mono.fromFuture(hub.ownerJson(UiPaths.key(request::queryParam)))
-        .flatMap(
-            json ->
-                secured(ServerResponse.ok())
-                    .contentType(MediaType.APPLICATION_JSON)
-                    .cacheControl(CacheControl.noStore())
-                    .bodyValue(json.getBytes(UTF_8)));
+        .flatMap(json ->
+            secured(ServerResponse.ok())
+                .contentType(MediaType.APPLICATION_JSON)
+                .cacheControl(CacheControl.noStore())
+                .bodyValue(json.getBytes(UTF_8)));
   }
 
   private Mono<ServerResponse> events(ServerRequest request) {

@@ -32,13 +32,12 @@ class Login {
 
   @Bean
   SecurityFilterChain filters(HttpSecurity http) {
-    return http.authorizeHttpRequests(
-            requests ->
-                requests
-                    .requestMatchers("/actuator/health/**")
-                    .permitAll()
-                    .anyRequest()
-                    .authenticated())
+    return http.authorizeHttpRequests(requests ->
+            requests
+                .requestMatchers("/actuator/health/**")
+                .permitAll()
+                .anyRequest()
+                .authenticated())
         .formLogin(withDefaults())
         .csrf(csrf -> csrf.disable())
         .build();

@@ -80,10 +80,9 @@ public class Load {
             calls)
         .orTimeout(deadlineSeconds, SECONDS)
         .exceptionally(failure -> "lost " + NestedExceptionUtils.getMostSpecificCause(failure))
-        .thenAccept(
-            answer ->
-                System.out.println(
-                    "call " + start + " " + (System.currentTimeMillis() - start) + " " + answer));
+        .thenAccept(answer ->
+            System.out.println(
+                "call " + start + " " + (System.currentTimeMillis() - start) + " " + answer));
   }
 
   /** An instance that is about to stop takes on no more work, and finishes what it has. */

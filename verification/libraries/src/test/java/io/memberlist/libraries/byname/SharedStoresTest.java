@@ -102,17 +102,16 @@ class SharedStoresTest {
         .properties(
             "memberlist.cache-eviction.enabled=true", "memberlist.cache-eviction.caches=" + NAME)
         .properties(properties)
-        .initializers(
-            (GenericApplicationContext context) -> {
-              context.registerBean(
-                  "local", CacheManager.class, () -> new ConcurrentMapCacheManager(NAME));
-              for (var cache : caches) {
-                var manager = new SimpleCacheManager();
-                manager.setCaches(List.of(cache));
-                context.registerBean(
-                    "manager" + caches.indexOf(cache), CacheManager.class, () -> manager);
-              }
-            })
+        .initializers((GenericApplicationContext context) -> {
+          context.registerBean(
+              "local", CacheManager.class, () -> new ConcurrentMapCacheManager(NAME));
+          for (var cache : caches) {
+            var manager = new SimpleCacheManager();
+            manager.setCaches(List.of(cache));
+            context.registerBean(
+                "manager" + caches.indexOf(cache), CacheManager.class, () -> manager);
+          }
+        })
         .run();
   }
 

@@ -94,12 +94,11 @@ public record ExperimentRun(
     var futures = new ArrayList<Future<Sample>>();
     for (var task : tasks) {
       futures.add(
-          pool.submit(
-              () -> {
-                var sample = experiment.run(task.point, variant, seed + task.repetition);
-                progress.done(tasks.size());
-                return sample;
-              }));
+          pool.submit(() -> {
+            var sample = experiment.run(task.point, variant, seed + task.repetition);
+            progress.done(tasks.size());
+            return sample;
+          }));
     }
     return futures;
   }

@@ -76,11 +76,10 @@ public final class SampleStatistics {
 
   /** Returns the 95 % confidence interval of the median. */
   public Interval medianInterval() {
-    return interval(
-        values -> {
-          Arrays.sort(values);
-          return percentile(values, 50);
-        });
+    return interval(values -> {
+      Arrays.sort(values);
+      return percentile(values, 50);
+    });
   }
 
   private Interval interval(ToDoubleFunction<double[]> statistic) {

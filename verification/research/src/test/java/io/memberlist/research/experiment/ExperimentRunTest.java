@@ -66,10 +66,9 @@ class ExperimentRunTest {
   void aReductionKeepsSomeSituationsWithAllTheirMechanisms() {
     var grid =
         Stream.of("a", "b", "c")
-            .flatMap(
-                text ->
-                    Stream.of(Lifeguard.NONE, Lifeguard.ALL)
-                        .map(Point.of(5, 1).with(text, "", "")::with))
+            .flatMap(text ->
+                Stream.of(Lifeguard.NONE, Lifeguard.ALL)
+                    .map(Point.of(5, 1).with(text, "", "")::with))
             .toList();
 
     assertThat(new Reduction(0, 10, 2, "", 2).of(grid))

@@ -54,13 +54,12 @@ class FailuresBenchmark {
 
   private void add(Library library, int members, Series series) {
     int port = Benchmarks.FIRST_PORT + Host.PORTS * runs.size();
-    runs.add(
-        () -> {
-          try (var trial = new FailureTrial(library, members, port, figures)) {
-            series.run(trial);
-          }
-          return null;
-        });
+    runs.add(() -> {
+      try (var trial = new FailureTrial(library, members, port, figures)) {
+        series.run(trial);
+      }
+      return null;
+    });
   }
 
   private static void kill(FailureTrial trial, Figure figure, int count, int samples)

@@ -69,11 +69,10 @@ enum Contender {
       var own = SpringCluster.listenerAlone(subscribers, false);
       var writer = new JsonMapper().writerFor(PriceChanged.class);
       var topic = instances.get(0).<byte[]>getTopic(NAME);
-      return SpringCluster.topic(
-          event -> {
-            topic.publish(writer.writeValueAsBytes(event));
-            own.publishEvent(event);
-          });
+      return SpringCluster.topic(event -> {
+        topic.publish(writer.writeValueAsBytes(event));
+        own.publishEvent(event);
+      });
     }
   },
 

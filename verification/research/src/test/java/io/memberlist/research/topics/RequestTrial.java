@@ -48,16 +48,15 @@ final class RequestTrial {
   }
 
   public static void main(String[] args) {
-    TrialProcess.run(
-        () -> {
-          int members = Integer.parseInt(args[1]);
-          long roundNanos = (long) (Double.parseDouble(args[2]) * 1e9);
-          var contender = Contender.valueOf(args[0]);
-          var askAll = contender == Contender.JGROUPS ? jgroups(members) : requests(members);
-          var trial = new RequestTrial(askAll, members, roundNanos);
-          trial.ask("warm-up", Integer.parseInt(args[3]));
-          TrialProcess.result("ask", new Samples(trial.ask("measured", ROUNDS)).median());
-        });
+    TrialProcess.run(() -> {
+      int members = Integer.parseInt(args[1]);
+      long roundNanos = (long) (Double.parseDouble(args[2]) * 1e9);
+      var contender = Contender.valueOf(args[0]);
+      var askAll = contender == Contender.JGROUPS ? jgroups(members) : requests(members);
+      var trial = new RequestTrial(askAll, members, roundNanos);
+      trial.ask("warm-up", Integer.parseInt(args[3]));
+      TrialProcess.result("ask", new Samples(trial.ask("measured", ROUNDS)).median());
+    });
   }
 
   /** Makes one request after another, and returns the milliseconds that each took. */

@@ -64,13 +64,10 @@ final class TopicTrial {
   }
 
   public static void main(String[] args) {
-    TrialProcess.run(
-        () ->
-            new TopicTrial(
-                    Contender.valueOf(args[0]),
-                    Integer.parseInt(args[1]),
-                    Double.parseDouble(args[2]))
-                .measure(Integer.parseInt(args[3]), List.of(args)));
+    TrialProcess.run(() ->
+        new TopicTrial(
+                Contender.valueOf(args[0]), Integer.parseInt(args[1]), Double.parseDouble(args[2]))
+            .measure(Integer.parseInt(args[3]), List.of(args)));
   }
 
   private void measure(int warmUpRounds, List<String> measures) throws Exception {

@@ -393,12 +393,11 @@ final class BadLinks implements Experiment {
     var measured = new ArrayList<double[]>();
     var published = new ArrayList<double[]>();
     for (var point :
-        results.points(
-            p ->
-                p.param1().equals(LOSS)
-                    && p.n() == 100
-                    && p.lifeguard() == Lifeguard.NONE
-                    && p.param2().equals(OFF))) {
+        results.points(p ->
+            p.param1().equals(LOSS)
+                && p.n() == 100
+                && p.lifeguard() == Lifeguard.NONE
+                && p.param2().equals(OFF))) {
       measured.add(new double[] {100 * point.loss(), results.of(point, P_SUSP).mean()});
       published.add(new double[] {100 * point.loss(), failedProbe(point.loss())});
     }

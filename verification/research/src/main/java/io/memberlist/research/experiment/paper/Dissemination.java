@@ -119,14 +119,13 @@ final class Dissemination implements Experiment {
             .config(c -> c.gossipNodes(nodes(point)).gossipInterval(interval))
             .config(c -> point.param1().equals(UNPROBED) ? c.probeInterval(Duration.ZERO) : c)
             .config(c -> exchanges ? c : c.pushPullInterval(Duration.ZERO))
-            .config(
-                (number, c) -> {
-                  if (point.param1().equals(USER)) {
-                    apps.add(new Repeater(point.n()));
-                    return c.delegate(apps.get(number));
-                  }
-                  return c;
-                })
+            .config((number, c) -> {
+              if (point.param1().equals(USER)) {
+                apps.add(new Repeater(point.n()));
+                return c.delegate(apps.get(number));
+              }
+              return c;
+            })
             .warm();
     cluster.run(Clusters.CALM);
     cluster.run(Duration.ofNanos(random.between(0, interval.toNanos())));
@@ -193,13 +192,11 @@ final class Dissemination implements Experiment {
     for (var point : results.points(Dissemination::plain)) {
       results
           .points(p -> plain(p) && p.n() == 10 * point.n())
-          .forEach(
-              tenfold ->
-                  verdicts.atMost(
-                      "(b) t_99(" + tenfold.n() + ") − t_99(" + point.n() + ")",
-                      Estimate.exact(
-                          results.of(tenfold, T_99).mean() - results.of(point, T_99).mean()),
-                      0.35));
+          .forEach(tenfold ->
+              verdicts.atMost(
+                  "(b) t_99(" + tenfold.n() + ") − t_99(" + point.n() + ")",
+                  Estimate.exact(results.of(tenfold, T_99).mean() - results.of(point, T_99).mean()),
+                  0.35));
     }
     for (var point : results.points(p -> !p.param1().equals(PIGGY_BACK) && !overloaded(p))) {
       covered(point, results, verdicts);

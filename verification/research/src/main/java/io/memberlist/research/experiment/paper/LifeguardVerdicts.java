@@ -191,13 +191,12 @@ final class LifeguardVerdicts {
     var members = members(results);
     var counts =
         members.stream()
-            .mapToDouble(
-                c ->
-                    results
-                        .over(
-                            p -> is(p, Lifeguard.NONE, 5) && p.param2().equals(Integer.toString(c)),
-                            LifeguardEffect.FP)
-                        .sum())
+            .mapToDouble(c ->
+                results
+                    .over(
+                        p -> is(p, Lifeguard.NONE, 5) && p.param2().equals(Integer.toString(c)),
+                        LifeguardEffect.FP)
+                    .sum())
             .toArray();
     double squares = 0;
     for (int i = 0; i < counts.length; i++) {

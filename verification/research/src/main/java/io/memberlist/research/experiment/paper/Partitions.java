@@ -93,11 +93,10 @@ final class Partitions implements Experiment {
   public Sample run(Point point, Variant variant, long seed) {
     var cluster =
         Clusters.of(point, variant, seed)
-            .config(
-                (number, c) ->
-                    point.param3().startsWith(SEEDS)
-                        ? c.rejoinSeeds(() -> List.of("n0000000.test", "n0000001.test"))
-                        : c)
+            .config((number, c) ->
+                point.param3().startsWith(SEEDS)
+                    ? c.rejoinSeeds(() -> List.of("n0000000.test", "n0000001.test"))
+                    : c)
             .warm();
     cluster.run(Clusters.CALM);
     var shuffled = RandomSelection.of(cluster.nodes(), point.n(), Clusters.choices(seed));

@@ -290,13 +290,12 @@ final class Refutation implements Experiment {
       for (var measure : List.of(T_TOLD, T_CLEAR)) {
         var ours = new ArrayList<double[]>();
         for (var point :
-            results.points(
-                p ->
-                    p.loss() == loss
-                        && p.param1().equals(SUSPECT)
-                        && p.param2().equals("1")
-                        && p.param3().isEmpty()
-                        && p.lifeguard() == Lifeguard.ALL)) {
+            results.points(p ->
+                p.loss() == loss
+                    && p.param1().equals(SUSPECT)
+                    && p.param2().equals("1")
+                    && p.param3().isEmpty()
+                    && p.lifeguard() == Lifeguard.ALL)) {
           ours.add(new double[] {point.n(), results.of(point, measure).mean()});
         }
         var name = measure.name() + ", loss " + Math.round(100 * loss) + " %";

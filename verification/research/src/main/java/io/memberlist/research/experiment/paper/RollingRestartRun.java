@@ -189,10 +189,9 @@ final class RollingRestartRun implements NodeObserver {
   private boolean present(Node declaredDead) {
     return cluster.nodes().stream()
         .filter(this::steady)
-        .anyMatch(
-            node ->
-                node.name().equals(declaredDead.name())
-                    && node.address().toString().equals(declaredDead.addressText()));
+        .anyMatch(node ->
+            node.name().equals(declaredDead.name())
+                && node.address().toString().equals(declaredDead.addressText()));
   }
 
   /** One restart of one member. */
@@ -342,16 +341,15 @@ final class RollingRestartRun implements NodeObserver {
      */
     private void settle() {
       settled++;
-      lives.forEach(
-          (other, life) -> {
-            if (other.running() && other.lives() == life && !active.containsKey(other)) {
-              var counts = seen.getOrDefault(other, new int[2]);
-              leaves.add((double) counts[0]);
-              joins.add((double) counts[1]);
-              uneven += counts[0] == counts[1] ? 0 : 1;
-              onceEach += counts[0] == 1 && counts[1] == 1 ? 1 : 0;
-            }
-          });
+      lives.forEach((other, life) -> {
+        if (other.running() && other.lives() == life && !active.containsKey(other)) {
+          var counts = seen.getOrDefault(other, new int[2]);
+          leaves.add((double) counts[0]);
+          joins.add((double) counts[1]);
+          uneven += counts[0] == counts[1] ? 0 : 1;
+          onceEach += counts[0] == 1 && counts[1] == 1 ? 1 : 0;
+        }
+      });
     }
   }
 

@@ -79,14 +79,13 @@ public final class Rumour implements NetworkObserver {
 
   private void look(Predicate<SimNode> holds) {
     double now = Clusters.seconds(start, cluster.clock().now());
-    left.removeIf(
-        node -> {
-          boolean has = !node.running() || holds.test(node);
-          if (has) {
-            reached.add(now);
-          }
-          return has;
-        });
+    left.removeIf(node -> {
+      boolean has = !node.running() || holds.test(node);
+      if (has) {
+        reached.add(now);
+      }
+      return has;
+    });
   }
 
   /** Returns whether the rumour has reached every running node. */
