@@ -25,7 +25,7 @@ sizes=("$@")
 read -r -a options <<<"${OPTIONS:-}"
 ours=memberlist-cli/target/memberlist-cli.jar
 [ -f "$ours" ] || { echo "There is no $ours; run ./mvnw -DskipTests package first." >&2; exit 1; }
-command -v go >/dev/null || { echo "The program go is not on the path; install Go 1.25 or newer (https://go.dev/dl)." >&2; exit 1; }
+command -v go >/dev/null || { echo "The program go is not on the path; install Go 1.27 or newer (https://go.dev/dl)." >&2; exit 1; }
 
 target=$PWD/verification/interop/target
 mkdir -p "$target"

@@ -17,8 +17,8 @@ import java.util.Optional;
  */
 enum Externals {
   GIT("git", "on Debian: apt-get install git"),
-  GO("go", "install Go 1.25 or newer (https://go.dev/dl)"),
-  GRADLE("gradle", "install Gradle 8 or newer, for example from conda-forge"),
+  GO("go", "install Go 1.27 or newer (https://go.dev/dl)"),
+  GRADLE("gradle", "install Gradle 9.1 or newer, for example from conda-forge"),
   SERF("serf", "on Debian: apt-get install serf"),
   ALERTMANAGER("prometheus-alertmanager", "on Debian: apt-get install prometheus-alertmanager"),
   PROMETHEUS("prometheus", "on Debian: apt-get install prometheus"),
