@@ -92,6 +92,7 @@ class ArchitectureTest {
       List.of(
           "ApplicationThreads",
           "CommitRepeats",
+          "Exposure",
           "Heartbeats",
           "JdbcSeeds",
           "JobRunner",
@@ -108,10 +109,10 @@ class ArchitectureTest {
           "OwnerRouting",
           "ReadinessGroup",
           "SchedulerDecorator",
+          "ServiceAnnouncement",
           "Tripwire",
           "UiHub",
-          "WarmUp",
-          "WorkerThreads");
+          "WarmUp");
 
   @Test
   void onlyKnownClassesCreateThreads() {

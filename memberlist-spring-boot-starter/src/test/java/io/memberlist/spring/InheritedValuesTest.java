@@ -2,7 +2,6 @@ package io.memberlist.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
@@ -159,6 +158,13 @@ class InheritedValuesTest {
     }
   }
 
+  static class VirtualFactory {
+    @Bean
+    MemberlistConfigCustomizer threads() {
+      return config -> config.streamThreads(Thread.ofVirtual().factory());
+    }
+  }
+
   /** Records a callback, unless it runs on the test's own thread, as a local eviction does. */
   private static void note(String kind) {
     if (!IS_TEST.get()) {
@@ -177,7 +183,6 @@ class InheritedValuesTest {
   @ParameterizedTest
   @EnumSource
   void callbacksHaveNoTenantAndTheApplicationsLoader(Threads threads) {
-    assumeTrue(threads != Threads.VIRTUAL || Runtime.version().feature() >= 21);
     TENANT.set(STARTUP);
     IS_TEST.set(true);
     try (var first = Guard.withClassLoader(APPLICATION, () -> start(threads, "a", ""));
@@ -224,9 +229,8 @@ class InheritedValuesTest {
   }
 
   /** Blocks one worker after another, until the node has to create one. */
-  @SuppressWarnings("deprecation") // Java 17 has no threadId().
   private void occupyIdleWorkers(Instance instance) {
-    long newest = new Thread(() -> {}).getId(); // Ids grow, also those of virtual threads.
+    long newest = new Thread(() -> {}).threadId(); // Ids grow, also those of virtual threads.
     long occupied;
     do {
       var worker = new CompletableFuture<Long>();
@@ -236,7 +240,7 @@ class InheritedValuesTest {
           .channel(UUID.randomUUID().toString(), ChannelHandler.NONE)
           .execute(() -> {
             note("channel task");
-            worker.complete(Thread.currentThread().getId());
+            worker.complete(Thread.currentThread().threadId());
             released.join();
           });
       assertThat(worker).succeedsWithin(PATIENCE);
@@ -252,9 +256,11 @@ class InheritedValuesTest {
 
   private static TestApplication start(Threads threads, String name, String seeds) {
     return TestApplication.startWithoutWeb(
-        threads == Threads.OWN_FACTORY
-            ? List.of(Shop.class, OwnFactory.class)
-            : List.of(Shop.class),
+        switch (threads) {
+          case PLATFORM -> List.of(Shop.class);
+          case OWN_FACTORY -> List.of(Shop.class, OwnFactory.class);
+          case VIRTUAL -> List.of(Shop.class, VirtualFactory.class);
+        },
         "spring.application.name=shop",
         "spring.threads.virtual.enabled=" + (threads == Threads.VIRTUAL),
         "memberlist.name=" + name,

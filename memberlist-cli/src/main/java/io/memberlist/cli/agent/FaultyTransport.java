@@ -36,7 +36,7 @@ final class FaultyTransport implements Transport {
     this.trace = trace;
     this.delayed =
         Executors.newSingleThreadScheduledExecutor(
-            CleanThreads.withCurrentLoader().named("memberlist-" + nodeName + "-delay"));
+            CleanThreads.withCurrentLoader().named(nodeName, "delay"));
   }
 
   @Override

@@ -11,8 +11,11 @@ import org.jspecify.annotations.Nullable;
  * from their creator. That may be a web request, and applications keep their tenant or user in such
  * values, so a thread that inherited them would run everybody's callbacks as that request's.
  *
- * @param loader the context class loader of the threads. It is always set, because newer Java
- *     versions would give them the system's, which lacks the classes of a fat jar or a WAR.
+ * <p>They are platform threads, because a virtual one waits for as long as the application's own
+ * virtual threads compute on all carriers.
+ *
+ * @param loader the context class loader of the threads. It is always set, because Java would
+ *     otherwise give them the system's, which lacks the classes of a fat jar or a WAR.
  */
 public record CleanThreads(@Nullable ClassLoader loader) {
 
@@ -34,6 +37,11 @@ public record CleanThreads(@Nullable ClassLoader loader) {
     return body -> newThread(name, body);
   }
 
+  /** Returns a factory of threads named {@code memberlist-<node>-<role>}. */
+  public ThreadFactory named(String node, String role) {
+    return named("memberlist-" + node + "-" + role);
+  }
+
   /** Returns a factory of threads whose names are the prefix and a number, counted from 1. */
   public ThreadFactory numbered(String prefix) {
     var numbers = new AtomicInteger();
@@ -42,20 +50,14 @@ public record CleanThreads(@Nullable ClassLoader loader) {
 
   /**
    * Returns a factory that calls another on a short-lived clean thread, so that its threads have
-   * nothing to inherit but the class loader. This is for an application's factory and for virtual
-   * threads, whose builder Java 17 lacks.
+   * nothing to inherit but the class loader. This is for an application's factory.
    */
   public ThreadFactory isolate(ThreadFactory factory) {
-    return new Isolated(this, factory instanceof Isolated isolated ? isolated.target : factory);
-  }
-
-  private record Isolated(CleanThreads threads, ThreadFactory target) implements ThreadFactory {
-    @Override
-    public Thread newThread(Runnable body) {
+    return body -> {
       try {
         return CompletableFuture.supplyAsync(
-                () -> target.newThread(body),
-                call -> threads.newThread("memberlist-thread-factory", call).start())
+                () -> factory.newThread(body),
+                call -> newThread("memberlist-thread-factory", call).start())
             .join();
       } catch (CompletionException e) {
         if (e.getCause() instanceof Error error) {
@@ -63,6 +65,6 @@ public record CleanThreads(@Nullable ClassLoader loader) {
         }
         throw e.getCause() instanceof RuntimeException failure ? failure : e;
       }
-    }
+    };
   }
 }

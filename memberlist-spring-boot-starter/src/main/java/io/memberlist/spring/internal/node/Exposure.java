@@ -5,6 +5,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.MemberlistException;
 import io.memberlist.Problem;
 import io.memberlist.TransportBindException;
+import io.memberlist.internal.guard.CleanThreads;
 import io.memberlist.internal.net.CurrentSeeds;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.net.Seed;
@@ -209,7 +210,7 @@ final class Exposure
         // No other machine knows a port that was chosen at random.
         if (transport.boundPort() == node.bindPort()) {
           reservation = reservesPort ? reserve(node) : null;
-          var threads = WorkerThreads.of(context.getEnvironment(), node.nodeName(), "tripwire");
+          var threads = CleanThreads.withCurrentLoader().named(node.nodeName(), "tripwire");
           tripwire = Tripwire.onThisMachine(node.bindPort(), threads);
         }
         return transport;

@@ -193,7 +193,7 @@ class JoiningLifecycle extends MemberlistLifecycle implements BeanFactoryAware {
             properties.getJoin().getRetry().toBackoff(),
             events,
             board,
-            WorkerThreads.of(cleanThreads, environment, memberlist.config().name(), "join"),
+            cleanThreads.named(memberlist.config().name(), "join"),
             CloudPlatform.getActive(environment));
     join = task;
     task.start();
@@ -251,7 +251,7 @@ class JoiningLifecycle extends MemberlistLifecycle implements BeanFactoryAware {
             callback.run();
           }
         };
-    var threads = WorkerThreads.of(cleanThreads, environment, memberlist.config().name(), "leave");
+    var threads = cleanThreads.named(memberlist.config().name(), "leave");
     HandOff.orRunHere(body -> threads.newThread(body).start(), task);
   }
 

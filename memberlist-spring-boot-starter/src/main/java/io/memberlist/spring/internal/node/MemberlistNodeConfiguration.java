@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.node;
 import io.memberlist.Config;
 import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
+import io.memberlist.internal.guard.CleanThreads;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.node.DefaultMemberlist;
 import io.memberlist.join.PeersFile;
@@ -177,9 +178,6 @@ public final class MemberlistNodeConfiguration {
         builder, JoiningLifecycle.restartOnFailure(beans.getBeanProvider(JoiningLifecycle.class)));
     transport.ifAvailable(builder::transportFactory);
     builder.rejoinSeeds(seeds.forRejoin());
-    if (WorkerThreads.areVirtual(environment)) {
-      builder.streamThreads(WorkerThreads.of(environment, factory.name(), "stream"));
-    }
     for (var customizer : customizers.orderedStream().toList()) {
       customizer.customize(builder);
     }
@@ -194,7 +192,8 @@ public final class MemberlistNodeConfiguration {
     }
     tags.requireNoneReserved();
     // PropertyAdvice runs in the background, because it would add a few milliseconds to startup.
-    WorkerThreads.of(environment, factory.name(), "advice")
+    CleanThreads.withCurrentLoader()
+        .named(factory.name(), "advice")
         .newThread(() -> PropertyAdvice.log(environment))
         .start();
     return exposure.confine(factory.withPortFallback(config, () -> !seeds.anyBesidesConfigured()));

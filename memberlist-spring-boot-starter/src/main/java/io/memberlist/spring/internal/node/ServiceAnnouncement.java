@@ -115,11 +115,8 @@ public final class ServiceAnnouncement
               () -> HealthGroups.status(context, "readiness"),
               () -> properties.getReadinessInterval(),
               this::update,
-              WorkerThreads.of(
-                  ApplicationThreads.of(context),
-                  environment,
-                  node == null ? "node" : node.name(),
-                  "readiness"),
+              ApplicationThreads.of(context)
+                  .named(node == null ? "node" : node.name(), "readiness"),
               System::nanoTime);
     }
     accepting = ready;

@@ -10,7 +10,6 @@ import io.memberlist.spring.autoconfigure.jdbc.MemberlistDataSource;
 import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.InvalidMemberlistPropertyException;
 import io.memberlist.spring.internal.PropertyViolations;
-import io.memberlist.spring.internal.node.WorkerThreads;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import javax.sql.DataSource;
@@ -26,7 +25,6 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
-import org.springframework.core.env.Environment;
 
 /** Auto-configuration for seeds from a table in the application's database. */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
@@ -50,8 +48,7 @@ public final class MemberlistJdbcAutoConfiguration {
       ObjectProvider<DataSource> all,
       ObjectProvider<Memberlist> memberlist,
       MemberlistProperties node,
-      MemberlistJdbcProperties properties,
-      Environment environment) {
+      MemberlistJdbcProperties properties) {
     if (node.isStandalone()) {
       return null; // A row in the table would make other instances join this standalone node.
     }
@@ -60,9 +57,7 @@ public final class MemberlistJdbcAutoConfiguration {
         new SeedTable(choose(marked, all), properties),
         memberlist::getObject,
         properties,
-        task ->
-            WorkerThreads.of(threads, environment, memberlist.getObject().config().name(), "seeds")
-                .newThread(task),
+        task -> threads.named(memberlist.getObject().config().name(), "seeds").newThread(task),
         JdbcSeeds.PATIENCE);
   }
 

@@ -22,6 +22,7 @@ import io.memberlist.spring.internal.config.NodeNames;
 import io.memberlist.spring.test.Ports;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
@@ -29,8 +30,6 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -491,43 +490,55 @@ class LifecycleTest {
   }
 
   @Test
-  @EnabledForJreRange(min = JRE.JAVA_21)
-  void withVirtualThreadsJoiningAndStreamsRunOnThem() {
-    var virtual = new CopyOnWriteArrayList<String>();
+  void aMessageArrivesWhileTheApplicationsVirtualThreadsCompute() {
     runner()
         .withPropertyValues("memberlist.name=a", "spring.threads.virtual.enabled=true")
-        .withBean(
-            SeedProvider.class,
-            () ->
-                () -> {
-                  virtual.add(Thread.currentThread().toString());
-                  return List.of("127.0.0.1:1");
-                })
         .run(context -> {
-          await().until(() -> !virtual.isEmpty());
-          var streams = context.getBean(Memberlist.class).config().streamThreads();
-          assertThat(streams).isNotNull();
-          assertThat(streams.newThread(() -> {}).toString()).startsWith("VirtualThread");
-        });
+          var arrived = new CompletableFuture<String>();
+          var channel =
+              context
+                  .getBean(Memberlist.class)
+                  .channel("c", (sender, _) -> arrived.complete(sender));
+          var computing = new CountDownLatch(Runtime.getRuntime().availableProcessors());
+          try {
+            for (long left = computing.getCount(); left > 0; left--) {
+              Thread.startVirtualThread(() -> {
+                computing.countDown();
+                while (!arrived.isDone()) {
+                  Thread.onSpinWait();
+                }
+              });
+            }
+            await().until(() -> computing.getCount() == 0);
 
-    assertThat(virtual.get(0)).startsWith("VirtualThread").contains("memberlist-a-join");
+            channel.send("a", new byte[100]);
+
+            await().until(arrived::isDone);
+          } finally {
+            arrived.cancel(false);
+          }
+        });
   }
 
-  @Test
-  void platformThreadsAreDaemonsNamedAfterNodeAndRole() {
-    var names = new CopyOnWriteArrayList<String>();
+  @ParameterizedTest(name = "virtual threads: {0}")
+  @ValueSource(booleans = {false, true})
+  void threadsArePlatformDaemonsNamedAfterNodeAndRole(boolean virtual) {
+    var joining = new CompletableFuture<Thread>();
     runner()
-        .withPropertyValues("memberlist.name=a")
+        .withPropertyValues("memberlist.name=a", "spring.threads.virtual.enabled=" + virtual)
         .withBean(
             SeedProvider.class,
             () ->
                 () -> {
-                  names.add(Thread.currentThread().getName() + Thread.currentThread().isDaemon());
+                  joining.complete(Thread.currentThread());
                   return List.of("127.0.0.1:1");
                 })
-        .run(context -> await().until(() -> !names.isEmpty()));
+        .run(_ -> await().until(joining::isDone));
 
-    assertThat(names.get(0)).isEqualTo("memberlist-a-jointrue");
+    assertThat(joining.join())
+        .returns("memberlist-a-join", Thread::getName)
+        .returns(true, Thread::isDaemon)
+        .returns(false, Thread::isVirtual);
   }
 
   /** The last act of a thread is to tell that it is done. */
