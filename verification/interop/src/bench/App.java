@@ -31,7 +31,7 @@ public class App {
         ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class);
     long cpu = machine.getProcessCpuTime() / 1_000_000;
     long main = THREADS.getCurrentThreadCpuTime() / 1_000_000;
-    long memory = THREADS.getThreadAllocatedBytes(Thread.currentThread().getId()) / 1024;
+    long memory = THREADS.getThreadAllocatedBytes(Thread.currentThread().threadId()) / 1024;
     long uptime = ManagementFactory.getRuntimeMXBean().getUptime();
     System.out.println("took " + uptime + " " + cpu + " " + main + " " + memory);
     steps.nanos.forEach((name, nanos) -> System.out.println("step " + nanos / 1000 + " " + name));

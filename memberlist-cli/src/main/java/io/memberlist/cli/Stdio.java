@@ -41,30 +41,13 @@ public record Stdio(
         printer(StandardOutput.OF_PROCESS),
         printer(new FileOutputStream(FileDescriptor.err)),
         Clock.systemUTC(),
-        Stdio::consoleIsTerminal,
+        () -> System.console() instanceof Console console && console.isTerminal(),
         unwanted != null && !unwanted.isEmpty());
   }
 
   /** Returns a UTF-8 stream regardless of the locale, because programs parse the output. */
   private static PrintStream printer(OutputStream target) {
     return new PrintStream(new BufferedOutputStream(target), false, StandardCharsets.UTF_8);
-  }
-
-  /**
-   * Returns whether there is a terminal. Since Java 22 a console may exist without one, so this
-   * calls {@code isTerminal} by reflection (Java 17 lacks it).
-   */
-  @SuppressWarnings("SystemConsoleNull") // System.console() can return null on Java 17.
-  private static boolean consoleIsTerminal() {
-    Console console = System.console();
-    if (console == null) {
-      return false;
-    }
-    try {
-      return Boolean.TRUE.equals(Console.class.getMethod("isTerminal").invoke(console));
-    } catch (ReflectiveOperationException e) {
-      return true;
-    }
   }
 
   /** Returns whether standard input and output are both a terminal. */

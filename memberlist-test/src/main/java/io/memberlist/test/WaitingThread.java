@@ -48,7 +48,7 @@ final class WaitingThread implements AutoCloseable {
     int stuck = 0;
     try {
       while (!closed.await(TICK.toMillis(), TimeUnit.MILLISECONDS)) {
-        var info = threads.getThreadInfo(test.getId());
+        var info = threads.getThreadInfo(test.threadId());
         if (info == null) {
           return;
         }

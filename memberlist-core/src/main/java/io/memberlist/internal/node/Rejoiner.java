@@ -242,9 +242,7 @@ final class Rejoiner {
 
   private <T> List<T> shuffled(Collection<T> items) {
     var shuffled = new ArrayList<>(items);
-    for (int left = shuffled.size(); left > 1; left--) {
-      Collections.swap(shuffled, left - 1, runtime.random().nextInt(left));
-    }
+    Collections.shuffle(shuffled, runtime.random());
     return shuffled;
   }
 

@@ -201,20 +201,10 @@ public final class MemberTable {
   /** Starts a new probe round in a new random order. */
   public void beginRound() {
     if (probeOrder.size() > 2) {
-      shuffle();
+      markChanged();
+      Collections.shuffle(probeOrder, random);
     }
     nextToProbe = 0;
-  }
-
-  /**
-   * Shuffles with Fisher-Yates, because {@link Collections#shuffle} takes no {@code
-   * RandomGenerator} on Java 17.
-   */
-  void shuffle() {
-    markChanged();
-    for (int i = probeOrder.size() - 1; i > 0; i--) {
-      Collections.swap(probeOrder, i, random.nextInt(i + 1));
-    }
   }
 
   /** Moves a record to the front of the round, without skipping or repeating any other. */

@@ -32,17 +32,15 @@ public final class MsgpackReader {
   private static final int MAX_NESTING = 1023;
 
   private static final String UNIVERSAL_BUFFER = "msgpack.universal-buffer";
-  private static final int FIRST_JAVA_THAT_WARNS = 24;
   private static final int INITIAL_CHUNK = 64 * 1024;
   private static final long UNKNOWN_SIZE = Long.MAX_VALUE;
 
   private static final UnpackerConfig UNPACKER;
 
-  // On Java 24 and newer msgpack-core's use of sun.misc.Unsafe makes the JVM print a warning of
-  // four lines. The library reads this property once, when its buffer class is loaded.
+  // The use of sun.misc.Unsafe by msgpack-core makes the JVM print a warning of four lines. The
+  // library reads this property once, when its buffer class is loaded.
   static {
-    if (Runtime.version().feature() >= FIRST_JAVA_THAT_WARNS
-        && System.getProperty(UNIVERSAL_BUFFER) == null) {
+    if (System.getProperty(UNIVERSAL_BUFFER) == null) {
       System.setProperty(UNIVERSAL_BUFFER, "true");
     }
     UNPACKER = new UnpackerConfig();

@@ -164,7 +164,7 @@ class MemberTableTest {
     }
     var before = names();
 
-    table.shuffle();
+    table.beginRound();
 
     assertThat(names()).containsExactlyInAnyOrderElementsOf(before).isNotEqualTo(before);
   }
@@ -179,7 +179,7 @@ class MemberTableTest {
     int rounds = 20_000;
 
     for (int round = 0; round < rounds; round++) {
-      table.shuffle();
+      table.beginRound();
       for (int position = 0; position < 5; position++) {
         seen[members.indexOf(table.records().get(position))][position]++;
       }

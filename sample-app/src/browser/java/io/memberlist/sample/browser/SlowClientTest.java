@@ -123,12 +123,11 @@ class SlowClientTest {
    * Buffers between the two take something at first; then nothing moves while others are served.
    */
   private static void awaitStuckWriter(Browser browser) {
-    browser.await(
-        () -> {
-          var before = stuckWriters();
-          awaitPatches(browser);
-          return before.size() == 1 && stuckWriters().equals(before);
-        });
+    browser.await(() -> {
+      var before = stuckWriters();
+      awaitPatches(browser);
+      return before.size() == 1 && stuckWriters().equals(before);
+    });
   }
 
   /** Threads that write for a client which does not take it, with what they have worked so far. */
@@ -137,12 +136,11 @@ class SlowClientTest {
     return Thread.getAllStackTraces().entrySet().stream()
         .filter(entry -> entry.getKey().getName().endsWith("-ui-writer"))
         .filter(entry -> entry.getKey().getState() == Thread.State.TIMED_WAITING)
-        .filter(
-            entry ->
-                Arrays.stream(entry.getValue())
-                    .anyMatch(frame -> frame.getClassName().endsWith(".PageClient")))
+        .filter(entry ->
+            Arrays.stream(entry.getValue())
+                .anyMatch(frame -> frame.getClassName().endsWith(".PageClient")))
         .map(Map.Entry::getKey)
-        .collect(toMap(thread -> thread, thread -> work.getThreadCpuTime(thread.getId())));
+        .collect(toMap(thread -> thread, thread -> work.getThreadCpuTime(thread.threadId())));
   }
 
   /**

@@ -37,7 +37,7 @@ final class Misses {
   static final class Miss {
     private final Object key;
     private final int hash;
-    private final long thread = Thread.currentThread().getId();
+    private final long thread = Thread.currentThread().threadId();
     private final long at;
     private final long evictionsBefore;
     private boolean claimed;
@@ -52,7 +52,7 @@ final class Misses {
     }
 
     boolean isOfThisThread() {
-      return thread == Thread.currentThread().getId();
+      return thread == Thread.currentThread().threadId();
     }
   }
 

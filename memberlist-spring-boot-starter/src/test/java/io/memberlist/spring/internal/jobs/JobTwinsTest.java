@@ -25,14 +25,12 @@ import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
 import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
-import org.springframework.boot.task.SimpleAsyncTaskSchedulerBuilder;
 import org.springframework.boot.task.SimpleAsyncTaskSchedulerCustomizer;
 import org.springframework.boot.task.ThreadPoolTaskSchedulerCustomizer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.task.TaskDecorator;
-import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.AsyncConfigurer;
 import org.springframework.scheduling.annotation.EnableAsync;
@@ -156,14 +154,6 @@ class JobTwinsTest {
     }
   }
 
-  /** Boot takes this scheduler for virtual threads, which Java 17 lacks. */
-  static class ThreadPerTask {
-    @Bean
-    TaskScheduler taskScheduler(SimpleAsyncTaskSchedulerBuilder builder) {
-      return builder.build();
-    }
-  }
-
   static class Plain {
     private final Surroundings around;
 
@@ -279,14 +269,10 @@ class JobTwinsTest {
   @ParameterizedTest(name = "virtual threads: {0}")
   @ValueSource(booleans = {false, true})
   void ordinaryRunsAndTheFirstAfterAStartAndAHandOverAreMadeAlike(boolean virtual) {
-    var both =
+    var twins =
         runner
             .withPropertyValues("spring.threads.virtual.enabled=" + virtual)
             .withUserConfiguration(Plain.class, Guarded.class);
-    var twins =
-        virtual && Runtime.version().feature() < 21
-            ? both.withUserConfiguration(ThreadPerTask.class)
-            : both;
     twins.run(old -> {
       awaitRuns(old, "guarded", 3);
       assertTwinsRanAlike(old, virtual);

@@ -131,7 +131,7 @@ public enum Moment {
               super.close();
             }
           };
-      executor.setVirtualThreads(Runtime.version().feature() >= 21);
+      executor.setVirtualThreads(true);
       executor.setTaskTerminationTimeout(60_000);
       begin(executor, closing, work);
       return executor;

@@ -106,7 +106,7 @@ final class MvcRoutes {
     private final ServerResponse.SseBuilder sse;
     private final QuietDisconnect disconnect;
 
-    /** Not a monitor, which has no timed wait, and pins a virtual thread on Java 21. */
+    /** Not a monitor, which has no timed wait. */
     private final Lock writing = new ReentrantLock();
 
     private volatile boolean ended;
