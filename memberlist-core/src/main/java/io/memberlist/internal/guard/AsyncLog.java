@@ -23,7 +23,7 @@ public final class AsyncLog {
   private static final long MAX_WAIT_MILLIS = 200;
   private static final int QUEUE_CAPACITY = 1000;
 
-  private static final ThreadLocal<Boolean> ENABLED = ThreadLocal.withInitial(() -> false);
+  private static final ScopedValue<Boolean> ENABLED = ScopedValue.newInstance();
   private static final AtomicLong DROPPED = new AtomicLong();
   private static final AtomicLong DROPPED_IN_SHORTAGE = new AtomicLong();
 
@@ -46,17 +46,12 @@ public final class AsyncLog {
 
   /** Runs the body of a thread with asynchronous logging. */
   public static void enableFor(Runnable body) {
-    ENABLED.set(true);
-    try {
-      body.run();
-    } finally {
-      ENABLED.remove();
-    }
+    ScopedValue.where(ENABLED, true).run(body);
   }
 
   /** Writes a line. On an application's thread it does so directly, as the application expects. */
   public static void write(Runnable line) {
-    if (!ENABLED.get()) {
+    if (!ENABLED.isBound()) {
       line.run();
       return;
     }

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -41,9 +40,8 @@ final class InstanceLauncher {
           "spring.jpa.properties.hibernate.hbm2ddl.auto", "none");
 
   /** A context loader takes no arguments, but calls the customizers on the loading thread. */
-  private static final ThreadLocal<
-          @Nullable ApplicationContextInitializer<ConfigurableApplicationContext>>
-      LAUNCHING = new ThreadLocal<>();
+  private static final ScopedValue<ApplicationContextInitializer<ConfigurableApplicationContext>>
+      LAUNCHING = ScopedValue.newInstance();
 
   private final ConfigurableApplicationContext first;
   private final MergedContextConfiguration configuration;
@@ -57,9 +55,8 @@ final class InstanceLauncher {
   /** Gives the test's own context a launcher, or adapts the context that is being launched. */
   static void prepare(
       ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
-    var launching = LAUNCHING.get();
-    if (launching != null) {
-      launching.initialize(context);
+    if (LAUNCHING.isBound()) {
+      LAUNCHING.get().initialize(context);
     } else {
       context
           .getBeanFactory()
@@ -70,22 +67,22 @@ final class InstanceLauncher {
 
   ConfigurableApplicationContext launch(
       TestCluster cluster, String name, String seed, String... properties) {
-    LAUNCHING.set(context -> {
-      // Later customizers, such as that of @DynamicPropertySource, put their sources first too.
-      BeanDefinitionRegistryPostProcessor putFirst =
-          registry -> configure(context.getEnvironment(), settings(name, seed), properties);
-      context.addBeanFactoryPostProcessor(putFirst);
-      context.addBeanFactoryPostProcessor(this::shareDatabases);
-      context.getBeanFactory().registerSingleton("memberlistTestCluster", cluster);
-    });
+    ApplicationContextInitializer<ConfigurableApplicationContext> adapt =
+        context -> {
+          // Later customizers, such as that of @DynamicPropertySource, put their sources first too.
+          BeanDefinitionRegistryPostProcessor putFirst =
+              registry -> configure(context.getEnvironment(), settings(name, seed), properties);
+          context.addBeanFactoryPostProcessor(putFirst);
+          context.addBeanFactoryPostProcessor(this::shareDatabases);
+          context.getBeanFactory().registerSingleton("memberlistTestCluster", cluster);
+        };
     try {
       var loader = (SmartContextLoader) configuration.getContextLoader();
-      return (ConfigurableApplicationContext) loader.loadContext(configuration);
+      return (ConfigurableApplicationContext)
+          ScopedValue.where(LAUNCHING, adapt).call(() -> loader.loadContext(configuration));
     } catch (Exception e) {
       var cause = e instanceof ContextLoadException ? e.getCause() : e;
       throw new IllegalStateException(name + " did not start: " + cause, cause);
-    } finally {
-      LAUNCHING.remove();
     }
   }
 

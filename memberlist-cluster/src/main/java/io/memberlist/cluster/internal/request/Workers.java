@@ -46,9 +46,7 @@ final class Workers {
   private final ArrayDeque<Channel> idle = new ArrayDeque<>();
   private final ArrayDeque<Task> waiting = new ArrayDeque<>();
   private final Map<String, Integer> countedByKind = new HashMap<>();
-
-  @SuppressWarnings("ThreadLocalUsage") // Not static: tasks of several pools may nest on a thread.
-  private final ThreadLocal<@Nullable Turn> current = new ThreadLocal<>();
+  private final ScopedValue<Turn> current = ScopedValue.newInstance();
 
   private int opened;
   private int counted;
@@ -97,8 +95,8 @@ final class Workers {
    * occupy all the workers that are needed to complete those requests.
    */
   void makeRoomUntil(CompletableFuture<?> request) {
-    var turn = current.get();
-    if (turn != null && !request.isDone()) {
+    if (current.isBound() && !request.isDone()) {
+      var turn = current.get();
       change(turn, () -> turn.waits++);
       request.whenComplete((answers, e) -> change(turn, () -> turn.waits--));
     }
@@ -159,14 +157,9 @@ final class Workers {
   private void start(Runnable task, Turn turn) {
     var worker = takeWorker();
     worker.execute(() -> {
-      // Restore the previous value afterwards, because tasks can nest: in a simulated cluster,
-      // a task that waits runs other tasks on its own thread.
-      var outer = current.get();
-      current.set(turn);
       try {
-        task.run();
+        ScopedValue.where(current, turn).run(task);
       } finally {
-        current.set(outer);
         change(turn, () -> end(turn, worker));
       }
     });

@@ -3,14 +3,12 @@ package io.memberlist.spring.internal.cache;
 import io.memberlist.spring.internal.cache.Proxies.Call;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the application's changes to shared caches, and sends the eviction of each once. It sends
  * none for what a received eviction causes. Thread-safe.
  */
-@SuppressWarnings("ThreadLocalUsage") // Not static: applications in one JVM have separate caches.
 final class Changes {
 
   /** A change of one key or, if that is null, of the whole cache. */
@@ -19,9 +17,9 @@ final class Changes {
   private final SharedCaches.Host host;
 
   /** The thread's changes in progress, which a cache that wraps another makes twice. */
-  private final ThreadLocal<List<Change>> making = new ThreadLocal<>();
+  private final ScopedValue<List<Change>> making = ScopedValue.newInstance();
 
-  private final ThreadLocal<Boolean> applying = new ThreadLocal<>();
+  private final ScopedValue<Boolean> applying = ScopedValue.newInstance();
 
   Changes(SharedCaches.Host host) {
     this.host = host;
@@ -41,15 +39,13 @@ final class Changes {
     if (isApplying()) {
       return call.proceed();
     }
-    var outer = Objects.requireNonNullElse(making.get(), List.<Change>of());
+    var outer = making.orElse(List.of());
     var all = new ArrayList<>(outer);
     all.addAll(changes);
-    making.set(all);
     try {
       changes.forEach(change -> change.cache.copies().misses().changed(change.key));
-      return call.proceed();
+      return ScopedValue.where(making, all).call(call::proceed);
     } finally {
-      making.set(outer);
       boolean deferred = Decorators.defers(call.target(), call.name());
       for (var change : changes) {
         if (!outer.contains(change)) {
@@ -60,22 +56,15 @@ final class Changes {
   }
 
   boolean isMaking(SharedCache cache, Object key) {
-    var all = making.get();
-    return all != null && all.contains(new Change(cache, key));
+    return making.isBound() && making.get().contains(new Change(cache, key));
   }
 
   /** Removes entries on this instance only. */
   void apply(Runnable removal) {
-    boolean outer = isApplying();
-    applying.set(true);
-    try {
-      removal.run();
-    } finally {
-      applying.set(outer);
-    }
+    ScopedValue.where(applying, true).run(removal);
   }
 
   boolean isApplying() {
-    return Boolean.TRUE.equals(applying.get());
+    return applying.isBound();
   }
 }

@@ -37,8 +37,7 @@ final class EventListeners {
   private final Traces traces;
 
   /** The event that the current thread is delivering to listeners, if any. */
-  @SuppressWarnings("ThreadLocalUsage") // each application in a JVM has its own listeners
-  private final ThreadLocal<@Nullable Object> delivering = new ThreadLocal<>();
+  private final ScopedValue<Object> delivering = ScopedValue.newInstance();
 
   private final Map<Class<?>, Types> types = new ConcurrentHashMap<>();
 
@@ -85,12 +84,12 @@ final class EventListeners {
 
   /** Returns whether the current thread is running a listener of cluster events. */
   boolean isDelivering() {
-    return delivering.get() != null;
+    return delivering.isBound();
   }
 
   /** Returns whether this class, rather than the application, published the event to Spring. */
   boolean hasPublished(ApplicationEvent event, Object payload) {
-    return event instanceof Payload || delivering.get() == payload;
+    return event instanceof Payload || (isDelivering() && delivering.get() == payload);
   }
 
   void deliver(Object event, String origin, String id, long at, boolean local, byte[] trace) {
@@ -134,17 +133,14 @@ final class EventListeners {
     }
     awaitRelease();
     boolean interrupted = Thread.currentThread().isInterrupted();
-    var outer = delivering.get();
-    delivering.set(event);
     boolean everywhere = EveryInstance.set(true);
     try {
-      publisher.publishEvent(published);
+      ScopedValue.where(delivering, event).run(() -> publisher.publishEvent(published));
     } catch (Throwable e) {
       observation.error(e);
       log.error("A listener of {} failed", event.getClass().getSimpleName(), e);
     } finally {
       EveryInstance.set(everywhere);
-      delivering.set(outer);
     }
     if (!interrupted) {
       Thread.interrupted(); // an interrupt that a listener leaves behind would hit the next one

@@ -26,9 +26,7 @@ final class FirstRuns implements TaskScheduler {
 
   private final TaskScheduler scheduler;
   private final CompletionStage<Void> divided;
-
-  @SuppressWarnings("ThreadLocalUsage") // Each application in a JVM has its own keys.
-  private final ThreadLocal<Periodic> current = new ThreadLocal<>();
+  private final ScopedValue<Periodic> current = ScopedValue.newInstance();
 
   /**
    * Wraps a scheduler.
@@ -42,9 +40,8 @@ final class FirstRuns implements TaskScheduler {
   }
 
   private void askedEarly() {
-    var task = current.get();
-    if (task != null) {
-      task.owed = true;
+    if (current.isBound()) {
+      current.get().owed = true;
     }
   }
 
@@ -68,12 +65,10 @@ final class FirstRuns implements TaskScheduler {
 
     void run() {
       runs.readLock().lock();
-      current.set(this);
       try {
         owed = false;
-        task.run();
+        ScopedValue.where(current, this).run(task);
       } finally {
-        current.remove();
         runs.readLock().unlock();
         if (owed && !repeatPlanned.getAndSet(true)) {
           var unused = divided.thenRun(this::planRepeat);
