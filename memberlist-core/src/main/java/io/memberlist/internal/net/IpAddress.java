@@ -14,7 +14,7 @@ public final class IpAddress {
   private IpAddress() {}
 
   /**
-   * Reads an IP literal. Unlike {@code InetAddress.getByName} it takes neither {@code 10.1} nor
+   * Reads an IP literal. Unlike {@link InetAddress#ofLiteral} it takes neither {@code 10.1} nor
    * {@code 010.0.0.1}, nor an IPv6 zone.
    *
    * @return 4 bytes for IPv4, also in mapped form, else 16; null if the text is not an IP literal
@@ -68,7 +68,7 @@ public final class IpAddress {
     return text.isEmpty() ? -1 : value;
   }
 
-  /** Checks the characters first, so that the JDK parses the text without a DNS lookup. */
+  /** Checks the characters first, because the JDK accepts more forms than Go does. */
   private static byte @Nullable [] parseV6(String text) {
     int last = text.lastIndexOf(':');
     boolean ipv4 = text.indexOf('.') >= 0;
@@ -84,8 +84,8 @@ public final class IpAddress {
       return null;
     }
     try {
-      return InetAddress.getByName(text).getAddress();
-    } catch (UnknownHostException e) {
+      return InetAddress.ofLiteral(text).getAddress();
+    } catch (IllegalArgumentException e) {
       return null;
     }
   }

@@ -3,7 +3,6 @@ package io.memberlist.internal.net;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +99,7 @@ record ResolverFile(
     try {
       var scoped = SCOPED_ADDRESS.matcher(text);
       if (scoped.matches() && IpAddress.isLiteral(scoped.group(1))) {
-        var address = InetAddress.getByName("[" + scoped.group(1) + scoped.group(2) + "]");
+        var address = InetAddress.ofLiteral(scoped.group(1) + scoped.group(2));
         var port = scoped.group(3);
         return Optional.of(
             new InetSocketAddress(address, port == null ? PORT : Integer.parseInt(port)));
@@ -112,7 +111,7 @@ record ResolverFile(
       var withPort = Seed.parse(text, PORT);
       return Optional.ofNullable(IpAddress.parse(withPort.host()))
           .map(bytes -> IpAddress.socketAddress(bytes, withPort.port()));
-    } catch (IllegalArgumentException | UnknownHostException e) {
+    } catch (IllegalArgumentException e) {
       return Optional.empty(); // a malformed address, or an interface that does not exist
     }
   }

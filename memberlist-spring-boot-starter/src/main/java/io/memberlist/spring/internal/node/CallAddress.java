@@ -5,7 +5,6 @@ import io.memberlist.spring.internal.ApplicationInstances;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.UnknownHostException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -108,9 +107,9 @@ final class CallAddress {
     }
     try {
       return isHost(text) && (text.contains(":") || IPV4.matcher(text).matches())
-          ? InetAddress.getByName(text)
+          ? InetAddress.ofLiteral(text)
           : null;
-    } catch (UnknownHostException e) {
+    } catch (IllegalArgumentException e) {
       return null;
     }
   }
