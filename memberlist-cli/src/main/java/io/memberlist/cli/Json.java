@@ -116,33 +116,29 @@ public final class Json {
   }
 
   private static void write(JsonGenerator out, @Nullable Object value) throws IOException {
-    if (value instanceof Json json) {
-      write(out, json.fields);
-    } else if (value instanceof Map<?, ?> map) {
-      out.writeStartObject();
-      for (var entry : map.entrySet()) {
-        out.writeFieldName(String.valueOf(entry.getKey()));
-        write(out, entry.getValue());
+    switch (value) {
+      case null -> out.writeNull();
+      case Json json -> write(out, json.fields);
+      case Map<?, ?> map -> {
+        out.writeStartObject();
+        for (var entry : map.entrySet()) {
+          out.writeFieldName(String.valueOf(entry.getKey()));
+          write(out, entry.getValue());
+        }
+        out.writeEndObject();
       }
-      out.writeEndObject();
-    } else if (value instanceof Iterable<?> list) {
-      out.writeStartArray();
-      for (var element : list) {
-        write(out, element);
+      case Iterable<?> list -> {
+        out.writeStartArray();
+        for (var element : list) {
+          write(out, element);
+        }
+        out.writeEndArray();
       }
-      out.writeEndArray();
-    } else if (value instanceof Double || value instanceof Float) {
-      out.writeNumber(((Number) value).doubleValue());
-    } else if (value instanceof BigInteger number) {
-      out.writeNumber(number);
-    } else if (value instanceof Number number) {
-      out.writeNumber(number.longValue());
-    } else if (value instanceof Boolean flag) {
-      out.writeBoolean(flag);
-    } else if (value == null) {
-      out.writeNull();
-    } else {
-      out.writeString(value.toString());
+      case Double _, Float _ -> out.writeNumber(((Number) value).doubleValue());
+      case BigInteger number -> out.writeNumber(number);
+      case Number number -> out.writeNumber(number.longValue());
+      case Boolean flag -> out.writeBoolean(flag);
+      default -> out.writeString(value.toString());
     }
   }
 }

@@ -31,24 +31,28 @@ final class FrameTree {
 
   private static Map<String, Object> of(Frame frame) {
     var tree = new LinkedHashMap<String, Object>();
-    if (frame instanceof Data data) {
-      tree.put("frame", data.channel().isEmpty() ? "hello" : "data");
-      tree.put("sender", data.sender());
-      tree.put("session", HEX.toHexDigits(data.session()));
-      if (!data.channel().isEmpty()) {
-        addLink(data, tree);
+    switch (frame) {
+      case Data data -> {
+        tree.put("frame", data.channel().isEmpty() ? "hello" : "data");
+        tree.put("sender", data.sender());
+        tree.put("session", HEX.toHexDigits(data.session()));
+        if (!data.channel().isEmpty()) {
+          addLink(data, tree);
+        }
       }
-    } else if (frame instanceof Receipt receipt) {
-      tree.put("frame", "receipt");
-      tree.put("status", word(receipt.status()));
-      tree.put("session", HEX.toHexDigits(receipt.session()));
-      tree.put("uptimeNanos", receipt.uptime());
-      tree.put("link", HEX.toHexDigits(receipt.link()));
-      tree.put("next", receipt.next());
-    } else if (frame instanceof Forward forward) {
-      tree.put("frame", "forward");
-      tree.put("target", forward.target());
-      tree.put("data", of(forward.data()));
+      case Receipt receipt -> {
+        tree.put("frame", "receipt");
+        tree.put("status", word(receipt.status()));
+        tree.put("session", HEX.toHexDigits(receipt.session()));
+        tree.put("uptimeNanos", receipt.uptime());
+        tree.put("link", HEX.toHexDigits(receipt.link()));
+        tree.put("next", receipt.next());
+      }
+      case Forward forward -> {
+        tree.put("frame", "forward");
+        tree.put("target", forward.target());
+        tree.put("data", of(forward.data()));
+      }
     }
     return tree;
   }

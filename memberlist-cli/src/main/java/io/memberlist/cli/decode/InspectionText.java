@@ -65,17 +65,20 @@ final class InspectionText {
 
   private static void field(
       StringBuilder text, String indent, String name, @Nullable Object value) {
-    if (value instanceof Map<?, ?> map && map.containsKey("hex") && map.size() == 1) {
-      line(text, indent, name, "hex " + map.get("hex"));
-    } else if (value instanceof Map<?, ?> map) {
-      line(text, indent, name, "");
-      fields(text, indent + "  ", map);
-    } else if (value instanceof List<?> list && list.stream().anyMatch(Map.class::isInstance)) {
-      for (int i = 0; i < list.size(); i++) {
-        field(text, indent, name + " " + i, list.get(i));
+    switch (value) {
+      case Map<?, ?> map when map.containsKey("hex") && map.size() == 1 ->
+          line(text, indent, name, "hex " + map.get("hex"));
+      case Map<?, ?> map -> {
+        line(text, indent, name, "");
+        fields(text, indent + "  ", map);
       }
-    } else {
-      line(text, indent, name, value == null ? "nil" : AgentText.plain(String.valueOf(value)));
+      case List<?> list when list.stream().anyMatch(Map.class::isInstance) -> {
+        for (int i = 0; i < list.size(); i++) {
+          field(text, indent, name + " " + i, list.get(i));
+        }
+      }
+      case null -> line(text, indent, name, "nil");
+      default -> line(text, indent, name, AgentText.plain(value.toString()));
     }
   }
 

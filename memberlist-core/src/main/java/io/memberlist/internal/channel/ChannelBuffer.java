@@ -113,26 +113,36 @@ final class ChannelBuffer {
   }
 
   private List<Link> receivers(long now) {
+    return switch (recipients) {
+      case null -> List.of();
+      case Named named -> linksTo(named, now);
+      case Matching matching -> linksTo(matching);
+    };
+  }
+
+  private List<Link> linksTo(Named named, long now) {
     var found = new ArrayList<Link>();
-    if (recipients instanceof Named named) {
-      named.names().forEach(name -> found.add(linkTo(destinations.named(name, now))));
-    } else if (recipients instanceof Matching matching) {
-      if (matching.channelBuffer == this && matching.version == destinations.version()) {
-        return matching.links;
-      }
-      var candidates = new ArrayList<>(destinations.others());
-      if (matching.includesLocal) {
-        candidates.add(destinations.local);
-      }
-      for (var peer : candidates) {
-        if (peer.node != null && matching.filter.test(peer.node)) {
-          found.add(linkTo(peer));
-        }
-      }
-      matching.links = found;
-      matching.channelBuffer = this;
-      matching.version = destinations.version();
+    named.names().forEach(name -> found.add(linkTo(destinations.named(name, now))));
+    return found;
+  }
+
+  private List<Link> linksTo(Matching matching) {
+    if (matching.channelBuffer == this && matching.version == destinations.version()) {
+      return matching.links;
     }
+    var candidates = new ArrayList<>(destinations.others());
+    if (matching.includesLocal) {
+      candidates.add(destinations.local);
+    }
+    var found = new ArrayList<Link>();
+    for (var peer : candidates) {
+      if (peer.node != null && matching.filter.test(peer.node)) {
+        found.add(linkTo(peer));
+      }
+    }
+    matching.links = found;
+    matching.channelBuffer = this;
+    matching.version = destinations.version();
     return found;
   }
 

@@ -52,15 +52,23 @@ final class CallbackQueue extends DeliveryQueue {
 
   /** Queues an event if its delegate is configured. */
   void add(MemberEvent event) {
-    if (event instanceof MemberEvent.Change change && events != null) {
-      addChange(change, events);
-    } else if (event instanceof MemberEvent.Conflict conflict && conflicts != null) {
-      var delegate = conflicts;
-      addOrDrop(() -> delegate.notifyConflict(conflict.existing(), conflict.other()));
-    } else if (event instanceof MemberEvent.PingComplete ping && pings != null) {
-      var delegate = pings;
-      var payload = ping.payload() == null ? new byte[0] : ping.payload();
-      addOrDrop(() -> delegate.notifyPingComplete(ping.node(), ping.rtt(), payload));
+    switch (event) {
+      case MemberEvent.Change change -> {
+        if (events != null) {
+          addChange(change, events);
+        }
+      }
+      case MemberEvent.Conflict(var existing, var other) -> {
+        if (conflicts != null) {
+          addOrDrop(() -> conflicts.notifyConflict(existing, other));
+        }
+      }
+      case MemberEvent.PingComplete(var node, var rtt, var payload) -> {
+        if (pings != null) {
+          addOrDrop(
+              () -> pings.notifyPingComplete(node, rtt, payload == null ? new byte[0] : payload));
+        }
+      }
     }
   }
 

@@ -8,11 +8,14 @@ import io.memberlist.internal.guard.AsyncLog;
 import io.memberlist.internal.guard.FailureRecorder;
 import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.wire.Ack;
+import io.memberlist.internal.wire.Alive;
+import io.memberlist.internal.wire.Dead;
 import io.memberlist.internal.wire.IndirectPing;
 import io.memberlist.internal.wire.Message;
 import io.memberlist.internal.wire.MessageType;
 import io.memberlist.internal.wire.Nack;
 import io.memberlist.internal.wire.Ping;
+import io.memberlist.internal.wire.Suspect;
 import io.memberlist.internal.wire.User;
 import io.memberlist.metrics.Metric;
 import io.memberlist.metrics.MetricsListener;
@@ -145,16 +148,15 @@ public final class Measurements {
    * @param first the packet's first message, which determines its kind
    */
   void packetReceived(Message first, InetSocketAddress from, int bytes) {
-    if (first instanceof Ping ping) {
-      received(ping.frame() == null ? Kind.PING : Kind.APPLICATION, ping.sourceNode(), from, bytes);
-    } else if (first instanceof IndirectPing request) {
-      received(Kind.INDIRECT_PING, request.sourceNode(), from, bytes);
-    } else if (first instanceof Ack ack) {
-      received(ack.isForChannel() ? Kind.APPLICATION : Kind.ACK, null, from, bytes);
-    } else if (first instanceof Nack) {
-      received(Kind.NACK, null, from, bytes);
-    } else {
-      received(first instanceof User ? Kind.APPLICATION : Kind.GOSSIP, null, from, bytes);
+    switch (first) {
+      case Ping ping ->
+          received(
+              ping.frame() == null ? Kind.PING : Kind.APPLICATION, ping.sourceNode(), from, bytes);
+      case IndirectPing request -> received(Kind.INDIRECT_PING, request.sourceNode(), from, bytes);
+      case Ack ack -> received(ack.isForChannel() ? Kind.APPLICATION : Kind.ACK, null, from, bytes);
+      case Nack _ -> received(Kind.NACK, null, from, bytes);
+      case User _ -> received(Kind.APPLICATION, null, from, bytes);
+      case Alive _, Suspect _, Dead _ -> received(Kind.GOSSIP, null, from, bytes);
     }
   }
 

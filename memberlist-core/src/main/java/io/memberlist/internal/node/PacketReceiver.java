@@ -10,9 +10,11 @@ import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Dead;
+import io.memberlist.internal.wire.IndirectPing;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MalformedMessageException.Reason;
 import io.memberlist.internal.wire.Message;
+import io.memberlist.internal.wire.Nack;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.internal.wire.Suspect;
@@ -118,26 +120,28 @@ final class PacketReceiver {
           measurements.packetReceived(message, from(), length);
         }
       }
-      if (message instanceof Alive alive) {
-        int meta = alive.meta() == null ? 0 : alive.meta().length;
-        int size = alive.node().length() + alive.address().ip().length + meta;
-        submit(alive, TaskPriority.HIGH, size + alive.versions().length, "alive");
-      } else if (message instanceof Suspect suspect) {
-        int size = suspect.node().length() + suspect.from().length();
-        submit(suspect, TaskPriority.LOW, size, "suspect");
-      } else if (message instanceof Dead dead) {
-        submit(dead, TaskPriority.LOW, dead.node().length() + dead.from().length(), "dead");
-      } else if (message instanceof User user) {
-        deliver(user.payload());
-      } else if (message instanceof Ack ack && ack.isForChannel()) {
-        localNode.channels.onAck(ack.seqNo(), ack.frameOrEmpty());
-      } else if (message instanceof Ping ping && ping.frame() != null && isForThisNode(ping)) {
-        localNode.channels.onPacket(
-            ping.frame(),
-            name -> localNode.channelHost.stranger(name, ping),
-            frame -> localNode.channelHost.reply(ping, source, frame));
-      } else {
-        submit(message, TaskPriority.BLOCKING, 0, "probe");
+      switch (message) {
+        case Alive alive -> {
+          int meta = alive.meta() == null ? 0 : alive.meta().length;
+          int size = alive.node().length() + alive.address().ip().length + meta;
+          submit(alive, TaskPriority.HIGH, size + alive.versions().length, "alive");
+        }
+        case Suspect suspect -> {
+          int size = suspect.node().length() + suspect.from().length();
+          submit(suspect, TaskPriority.LOW, size, "suspect");
+        }
+        case Dead dead ->
+            submit(dead, TaskPriority.LOW, dead.node().length() + dead.from().length(), "dead");
+        case User user -> deliver(user.payload());
+        case Ack ack when ack.isForChannel() ->
+            localNode.channels.onAck(ack.seqNo(), ack.frameOrEmpty());
+        case Ping ping when ping.frame() != null && isForThisNode(ping) ->
+            localNode.channels.onPacket(
+                ping.frame(),
+                name -> localNode.channelHost.stranger(name, ping),
+                frame -> localNode.channelHost.reply(ping, source, frame));
+        case Ping _, IndirectPing _, Ack _, Nack _ ->
+            submit(message, TaskPriority.BLOCKING, 0, "probe");
       }
     }
 

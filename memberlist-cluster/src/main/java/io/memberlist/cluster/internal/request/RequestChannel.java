@@ -62,18 +62,17 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
 
   @Override
   public void received(String sender, byte[] bytes) {
-    var message = RequestMessage.decode(bytes);
-    if (message instanceof RequestMessage.Question question) {
-      responder.asked(sender, question);
-    } else if (message instanceof RequestMessage.Trace trace) {
-      responder.traced(trace);
-    } else if (message instanceof RequestMessage.Value value) {
-      asker.answered(value.id(), new Answer.Value<>(sender, value.body()));
-    } else if (message instanceof RequestMessage.Failure failure) {
-      outbox.confirmed(sender, failure.id());
-      asker.answered(failure.id(), new Failure<>(sender, failure.cause(), failure.text()));
-    } else {
-      outcomes.warn("malformed", "Ignored a malformed request or answer from " + sender, null);
+    switch (RequestMessage.decode(bytes)) {
+      case RequestMessage.Question question -> responder.asked(sender, question);
+      case RequestMessage.Trace trace -> responder.traced(trace);
+      case RequestMessage.Value value ->
+          asker.answered(value.id(), new Answer.Value<>(sender, value.body()));
+      case RequestMessage.Failure failure -> {
+        outbox.confirmed(sender, failure.id());
+        asker.answered(failure.id(), new Failure<>(sender, failure.cause(), failure.text()));
+      }
+      case null ->
+          outcomes.warn("malformed", "Ignored a malformed request or answer from " + sender, null);
     }
   }
 

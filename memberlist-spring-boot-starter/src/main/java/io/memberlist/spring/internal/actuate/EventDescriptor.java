@@ -63,26 +63,27 @@ public record EventDescriptor(
   }
 
   private static @Nullable String reason(MemberlistEvent event) {
-    if (event instanceof NodeLeftEvent left) {
-      return left.getReason().name();
-    }
-    return event instanceof MemberlistFailedEvent failed ? failed.getCause().toString() : null;
+    return switch (event) {
+      case NodeLeftEvent left -> left.getReason().name();
+      case MemberlistFailedEvent failed -> failed.getCause().toString();
+      default -> null;
+    };
   }
 
   private static @Nullable List<String> accusers(MemberlistEvent event) {
-    if (event instanceof NodeSuspectedEvent suspected) {
-      return suspected.getAccusers();
-    }
-    return event instanceof NodeRecoveredEvent recovered ? recovered.getAccusers() : null;
+    return switch (event) {
+      case NodeSuspectedEvent suspected -> suspected.getAccusers();
+      case NodeRecoveredEvent recovered -> recovered.getAccusers();
+      default -> null;
+    };
   }
 
   private static @Nullable Integer attempt(MemberlistEvent event) {
-    if (event instanceof JoinSucceededEvent success) {
-      return success.isRejoin() ? null : success.getAttempt();
-    }
-    if (event instanceof JoinAbandonedEvent abandoned) {
-      return abandoned.getAttempt();
-    }
-    return event instanceof JoinFailedEvent failed ? failed.getAttempt() : null;
+    return switch (event) {
+      case JoinSucceededEvent success when !success.isRejoin() -> success.getAttempt();
+      case JoinAbandonedEvent abandoned -> abandoned.getAttempt();
+      case JoinFailedEvent failed -> failed.getAttempt();
+      default -> null;
+    };
   }
 }

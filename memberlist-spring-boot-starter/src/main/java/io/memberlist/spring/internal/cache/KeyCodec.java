@@ -116,44 +116,37 @@ final class KeyCodec {
   }
 
   private static String kind(Object key) {
-    if (key instanceof SimpleKey) {
-      return key.equals(SimpleKey.EMPTY) ? "none" : "arguments";
-    } else if (key instanceof Enum) {
-      return "enum";
-    } else if (key instanceof Record) {
-      return "record";
-    } else if (key instanceof List) {
-      return "list";
-    } else if (key instanceof Set) {
-      return "set";
-    } else if (key instanceof Map) {
-      return "map";
-    } else if (key instanceof Optional) {
-      return "optional";
-    } else if (key.getClass().isArray()) {
-      return key instanceof Object[] ? "array" : key.getClass().getSimpleName();
-    }
-    throw new IllegalArgumentException("unknown kind of key");
+    return switch (key) {
+      case SimpleKey _ -> key.equals(SimpleKey.EMPTY) ? "none" : "arguments";
+      case Enum<?> _ -> "enum";
+      case Record _ -> "record";
+      case List<?> _ -> "list";
+      case Set<?> _ -> "set";
+      case Map<?, ?> _ -> "map";
+      case Optional<?> _ -> "optional";
+      case Object[] _ -> "array";
+      case Object _ when key.getClass().isArray() -> key.getClass().getSimpleName();
+      default -> throw new IllegalArgumentException("unknown kind of key");
+    };
   }
 
   /** Returns the values that a composite key consists of, and none for any other key. */
   private static Collection<?> parts(Object key) {
-    if (key instanceof SimpleKey) {
-      return parts(Objects.requireNonNull(ReflectionUtils.getField(ARGUMENTS, key)));
-    } else if (key instanceof Record) {
-      var values = new ArrayList<@Nullable Object>();
-      COMPONENTS.get(key.getClass()).forEach(f -> values.add(ReflectionUtils.getField(f, key)));
-      return values;
-    } else if (key instanceof List || key instanceof Set) {
-      return (Collection<?>) key;
-    } else if (key instanceof Map<?, ?> map) {
-      return map.entrySet().stream().map(e -> Arrays.asList(e.getKey(), e.getValue())).toList();
-    } else if (key instanceof Optional<?> optional) {
-      return optional.stream().toList();
-    } else if (key.getClass().isArray()) {
-      return IntStream.range(0, Array.getLength(key)).mapToObj(i -> Array.get(key, i)).toList();
-    }
-    return List.of();
+    return switch (key) {
+      case SimpleKey _ -> parts(Objects.requireNonNull(ReflectionUtils.getField(ARGUMENTS, key)));
+      case Record _ -> {
+        var values = new ArrayList<@Nullable Object>();
+        COMPONENTS.get(key.getClass()).forEach(f -> values.add(ReflectionUtils.getField(f, key)));
+        yield values;
+      }
+      case List<?> _, Set<?> _ -> (Collection<?>) key;
+      case Map<?, ?> map ->
+          map.entrySet().stream().map(e -> Arrays.asList(e.getKey(), e.getValue())).toList();
+      case Optional<?> optional -> optional.stream().toList();
+      case Object _ when key.getClass().isArray() ->
+          IntStream.range(0, Array.getLength(key)).mapToObj(i -> Array.get(key, i)).toList();
+      default -> List.of();
+    };
   }
 
   /** Remembers the enums and records in a local key. It never throws. */

@@ -63,38 +63,41 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
   @Override
   public @Nullable FailureAnalysis analyze(Throwable failure) {
     for (var cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof InvalidMemberlistPropertyException properties) {
-        return properties(properties);
-      } else if (cause instanceof InvalidMemberlistKeyException key) {
-        return key(key);
-      } else if (cause instanceof UnprotectedNodeException open) {
-        return new FailureAnalysis(open.description(), open.action(), open);
-      } else if (cause instanceof AddressNotAllowedException address) {
-        return addressNotAllowed(address);
-      } else if (cause instanceof NoAdvertiseAddressException none) {
-        return noAddress(none);
-      } else if (cause instanceof TransportBindException bind) {
-        return bind.portInUse() ? portInUse(bind) : cannotBind(bind);
-      } else if (cause instanceof NodeMetadataException metadata) {
-        return metadata(metadata);
-      } else if (cause instanceof NameTakenException taken) {
-        return nameTaken(taken);
-      } else if (cause instanceof NotEnoughSeedsException few) {
-        return notEnoughSeeds(few);
-      } else if (cause instanceof ProtocolMismatchException mismatch) {
-        return mismatch(mismatch);
-      } else if (cause instanceof NoSeedReachableException none) {
-        long seeds = none.failures().stream().map(SeedFailure::seed).distinct().count();
-        var what =
-            seeds == 0
-                ? "no seeds were found."
-                : seeds == 1
-                    ? "the only seed did not answer."
-                    : "none of %s seeds answered.".formatted(seeds);
-        return joinTimedOut(what, none.failures(), none);
+      var analysis = analysisOf(cause);
+      if (analysis != null) {
+        return analysis;
       }
     }
     return null;
+  }
+
+  private @Nullable FailureAnalysis analysisOf(Throwable cause) {
+    return switch (cause) {
+      case InvalidMemberlistPropertyException properties -> properties(properties);
+      case InvalidMemberlistKeyException key -> key(key);
+      case UnprotectedNodeException open ->
+          new FailureAnalysis(open.description(), open.action(), open);
+      case AddressNotAllowedException address -> addressNotAllowed(address);
+      case NoAdvertiseAddressException none -> noAddress(none);
+      case TransportBindException bind -> bind.portInUse() ? portInUse(bind) : cannotBind(bind);
+      case NodeMetadataException metadata -> metadata(metadata);
+      case NameTakenException taken -> nameTaken(taken);
+      case NotEnoughSeedsException few -> notEnoughSeeds(few);
+      case ProtocolMismatchException mismatch -> mismatch(mismatch);
+      case NoSeedReachableException none -> noSeedReachable(none);
+      default -> null;
+    };
+  }
+
+  private FailureAnalysis noSeedReachable(NoSeedReachableException none) {
+    long seeds = none.failures().stream().map(SeedFailure::seed).distinct().count();
+    var what =
+        seeds == 0
+            ? "no seeds were found."
+            : seeds == 1
+                ? "the only seed did not answer."
+                : "none of %s seeds answered.".formatted(seeds);
+    return joinTimedOut(what, none.failures(), none);
   }
 
   /** Lists all violations at once. */

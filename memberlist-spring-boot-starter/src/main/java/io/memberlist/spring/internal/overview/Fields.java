@@ -26,12 +26,11 @@ final class Fields {
 
   /** Adds a field unless it is null. An instant becomes ISO-8601 text, a duration milliseconds. */
   Fields and(String name, @Nullable Object value) {
-    if (value instanceof Instant instant) {
-      fields.put(name, MILLIS.format(instant));
-    } else if (value instanceof Duration duration) {
-      fields.put(name, duration.toMillis());
-    } else if (value != null) {
-      fields.put(name, value);
+    switch (value) {
+      case null -> {}
+      case Instant instant -> fields.put(name, MILLIS.format(instant));
+      case Duration duration -> fields.put(name, duration.toMillis());
+      default -> fields.put(name, value);
     }
     return this;
   }

@@ -88,23 +88,27 @@ final class PlainValues {
 
   /** Writes a value that {@link #isPlain is plain}. */
   static void write(Object value, MessagePacker out) throws IOException {
-    if (value instanceof Map<?, ?> map) {
-      out.packInt(MAP).packMapHeader(map.size());
-      for (var entry : map.entrySet()) {
-        write(entry.getKey(), out);
-        write(entry.getValue(), out);
+    switch (value) {
+      case Map<?, ?> map -> {
+        out.packInt(MAP).packMapHeader(map.size());
+        for (var entry : map.entrySet()) {
+          write(entry.getKey(), out);
+          write(entry.getValue(), out);
+        }
       }
-    } else if (value instanceof Collection<?> elements) {
-      out.packInt(value instanceof Set ? SET : LIST).packArrayHeader(elements.size());
-      for (var element : elements) {
-        write(element, out);
+      case Collection<?> elements -> {
+        out.packInt(value instanceof Set ? SET : LIST).packArrayHeader(elements.size());
+        for (var element : elements) {
+          write(element, out);
+        }
       }
-    } else {
-      out.packInt(TYPES.indexOf(value.getClass()));
-      out.packString(
-          value instanceof byte[] bytes
-              ? Base64.getEncoder().encodeToString(bytes)
-              : value.toString());
+      default -> {
+        out.packInt(TYPES.indexOf(value.getClass()));
+        out.packString(
+            value instanceof byte[] bytes
+                ? Base64.getEncoder().encodeToString(bytes)
+                : value.toString());
+      }
     }
   }
 

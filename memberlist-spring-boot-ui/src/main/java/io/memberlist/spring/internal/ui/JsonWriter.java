@@ -86,22 +86,21 @@ final class JsonWriter {
 
   /** Writes a string, number or boolean, or a collection or map of them. */
   JsonWriter any(Object value) {
-    if (value instanceof Map<?, ?> map) {
-      object();
-      map.forEach((name, element) -> name(String.valueOf(name)).any(element));
-      return endObject();
-    }
-    if (value instanceof Collection<?> list) {
-      array();
-      list.forEach(this::any);
-      return endArray();
-    }
-    if (value instanceof Boolean flag) {
-      return value(flag.booleanValue());
-    }
-    return value instanceof Number number
-        ? value(number.longValue())
-        : value(String.valueOf(value));
+    return switch (value) {
+      case Map<?, ?> map -> {
+        object();
+        map.forEach((name, element) -> name(String.valueOf(name)).any(element));
+        yield endObject();
+      }
+      case Collection<?> list -> {
+        array();
+        list.forEach(this::any);
+        yield endArray();
+      }
+      case Boolean flag -> value(flag.booleanValue());
+      case Number number -> value(number.longValue());
+      case null, default -> value(String.valueOf(value));
+    };
   }
 
   /** Appends a value that is already JSON. */

@@ -95,16 +95,15 @@ public final class Jackson2NodeModule extends SimpleModule {
     private static void write(Map<?, ?> fields, JsonGenerator json) throws IOException {
       for (var field : fields.entrySet()) {
         json.writeFieldName(field.getKey().toString());
-        if (field.getValue() instanceof Map<?, ?> inner) {
-          json.writeStartObject();
-          write(inner, json);
-          json.writeEndObject();
-        } else if (field.getValue() instanceof Number number) {
-          json.writeNumber(number.longValue());
-        } else if (field.getValue() instanceof Boolean flag) {
-          json.writeBoolean(flag);
-        } else {
-          json.writeString(field.getValue().toString());
+        switch (field.getValue()) {
+          case Map<?, ?> inner -> {
+            json.writeStartObject();
+            write(inner, json);
+            json.writeEndObject();
+          }
+          case Number number -> json.writeNumber(number.longValue());
+          case Boolean flag -> json.writeBoolean(flag);
+          default -> json.writeString(field.getValue().toString());
         }
       }
     }

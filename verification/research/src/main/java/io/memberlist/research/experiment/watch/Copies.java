@@ -1,11 +1,15 @@
 package io.memberlist.research.experiment.watch;
 
+import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.Alive;
 import io.memberlist.internal.wire.Dead;
+import io.memberlist.internal.wire.IndirectPing;
 import io.memberlist.internal.wire.Message;
+import io.memberlist.internal.wire.Nack;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.internal.wire.Suspect;
+import io.memberlist.internal.wire.User;
 import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.network.NetworkObserver;
 import java.util.ArrayList;
@@ -120,23 +124,26 @@ public final class Copies implements NetworkObserver {
 
   private @Nullable Rumour rumour(int sender, Message message) {
     int life = cluster.node(sender).lives();
-    if (message instanceof Alive alive) {
-      return new Rumour(sender, life, "alive", alive.node(), alive.incarnation(), 0);
-    }
-    if (message instanceof Suspect suspect) {
-      return new Rumour(
-          sender, life, "suspect by " + suspect.from(), suspect.node(), suspect.incarnation(), 0);
-    }
-    if (message instanceof Dead dead) {
-      return new Rumour(
-          sender,
-          life,
-          "dead by " + dead.from(),
-          dead.node(),
-          dead.incarnation(),
-          repetition(sender, dead));
-    }
-    return null;
+    return switch (message) {
+      case Alive alive -> new Rumour(sender, life, "alive", alive.node(), alive.incarnation(), 0);
+      case Suspect suspect ->
+          new Rumour(
+              sender,
+              life,
+              "suspect by " + suspect.from(),
+              suspect.node(),
+              suspect.incarnation(),
+              0);
+      case Dead dead ->
+          new Rumour(
+              sender,
+              life,
+              "dead by " + dead.from(),
+              dead.node(),
+              dead.incarnation(),
+              repetition(sender, dead));
+      case Ping _, IndirectPing _, Ack _, Nack _, User _ -> null;
+    };
   }
 
   private int repetition(int sender, Dead dead) {
