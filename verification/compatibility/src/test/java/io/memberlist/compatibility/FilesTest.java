@@ -3,14 +3,18 @@ package io.memberlist.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
+import io.memberlist.internal.net.FormerMember;
 import io.memberlist.internal.text.SettingText;
+import io.memberlist.join.PeersFile;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.node.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +22,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /**
- * Every stored format is read whole. The files are those of applications that ran: with 45 other
+ * Every stored format is read whole. The library itself has written the files: with 45 other
  * members, among them one on IPv6 and names with spaces, slashes and umlauts, and with keys of all
  * lengths that were added at run time. A change of a format adds a file.
  */
@@ -45,6 +49,22 @@ class FilesTest {
     application("memberlist.rejoin.peers-file", file)
         .run(context ->
             assertThat(context.getBean(Seeds.class).get())
+                .containsExactlyInAnyOrderElementsOf(members)
+                .allSatisfy(SettingText::checkSeed));
+  }
+
+  /** All 45 members have left, so the peers file itself has no entry. */
+  @Test
+  void everyMemberThatLeftIsTriedInTheBackground() throws IOException {
+    var left = Files.copy(FILES.resolve("peers-3.left"), folder.resolve("peers-3.left"));
+    var members = Files.readAllLines(left);
+    assertThat(members).hasSize(45).contains("größe-1/127.46.0.3:17946");
+
+    application("memberlist.rejoin.peers-file", "peers-3")
+        .run(context ->
+            assertThat(context.getBean(PeersFile.class).withSeeds(List.of()))
+                .allMatch(FormerMember::hasLeft)
+                .map(FormerMember::unmarkLeft)
                 .containsExactlyInAnyOrderElementsOf(members)
                 .allSatisfy(SettingText::checkSeed));
   }

@@ -7,6 +7,7 @@ import io.memberlist.cluster.internal.eviction.CacheMessage.Id;
 import io.memberlist.cluster.internal.eviction.CacheMessage.LastHeard;
 import java.io.IOException;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,6 +31,23 @@ class ReleasedBytesTest {
     assertReleased(
         new Evict(ID, new Eviction("prices", new KeyText("text", "größe"))),
         "0200000000000000070000000000000008000670726963657300047465787400076772c3b6c39f65");
+  }
+
+  @Test
+  void aClearInPlaceOfTooManyKeys() throws IOException {
+    assertReleased(
+        new Evict(ID, new Eviction("prices", null, true)),
+        "05000000000000000700000000000000080006707269636573");
+  }
+
+  @Test
+  void aResetOfAManagerExceptForOneCache() throws IOException {
+    var scope = List.of(new KeyText("", "caches"), new KeyText("", "größe"));
+
+    assertReleased(
+        new Evict(ID, Eviction.reset(scope)),
+        "0200000000000000070000000000000008000000057265736574"
+            + "00133a363a6361636865733a353a6772c3b6c39f65");
   }
 
   @Test

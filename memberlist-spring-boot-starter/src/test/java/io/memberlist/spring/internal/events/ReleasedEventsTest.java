@@ -42,6 +42,14 @@ class ReleasedEventsTest {
   }
 
   @Test
+  void anEventInTheCommonForm() {
+    assertReleased(
+        new EventMessage(ID, 6, EventMessage.ONE_MEMBER, "größe", "json", BODY, new byte[0]),
+        "0100000000000000010000000000000002000000000000000600012000076772c3b6c39f6500046a"
+            + "736f6e00000002030400000000");
+  }
+
+  @Test
   void anEventWithATrace() {
     assertReleased(
         new EventMessage(ID, 6, "shop", "placed", "json", BODY, null).withTrace(new byte[] {7, 8}),
