@@ -16,8 +16,6 @@ import java.util.function.Supplier;
 /** Serializes the events that this application publishes. */
 final class EventWriter {
 
-  private static final byte[] THE_SAME = {};
-
   private final Supplier<ClusterEventTypes> types;
   private final Supplier<List<ClusterEventCodec>> codecs;
   private final int maxBytes;
@@ -58,7 +56,7 @@ final class EventWriter {
         type.name,
         payload.codec(),
         payload.body(),
-        payload.common() ? THE_SAME : null);
+        payload.common());
   }
 
   private Type typeOf(Class<?> event) {

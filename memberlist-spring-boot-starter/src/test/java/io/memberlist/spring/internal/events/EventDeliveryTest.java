@@ -204,7 +204,8 @@ class EventDeliveryTest {
     var channel = stranger.channel(EventChannel.NAME, (sender, message) -> {});
     join(stranger);
     var whole =
-        new EventMessage(new UUID(1, 2), 0, "", "note", "record", new byte[] {-128}, null).encode();
+        new EventMessage(new UUID(1, 2), 0, "", "note", "record", new byte[] {-128}, false)
+            .encode();
 
     for (int length = 0; length <= whole.length; length++) {
       channel.send(Arrays.copyOf(whole, length));

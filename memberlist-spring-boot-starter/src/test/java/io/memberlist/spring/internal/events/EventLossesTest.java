@@ -53,7 +53,7 @@ class EventLossesTest {
     join();
     billing.events.close();
     var channel = billing.node.channel(EventChannel.NAME, (sender, message) -> {});
-    var unreadable = new EventMessage(new UUID(1, 2), 0, "", "note", "cbor", new byte[1], null);
+    var unreadable = new EventMessage(new UUID(1, 2), 0, "", "note", "cbor", new byte[1], false);
 
     for (int i = 0; i < 25; i++) {
       channel.send(unreadable.encode());

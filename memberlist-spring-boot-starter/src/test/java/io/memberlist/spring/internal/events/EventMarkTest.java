@@ -13,11 +13,10 @@ class EventMarkTest {
   private static final HexFormat HEX = HexFormat.of();
 
   @ParameterizedTest
-  @CsvSource({"'', , 0000", "'', 05, 0000", "0708, , ''", "0708, '', ''"})
-  void aMarkLeavesTheEventAndItsTraceAsTheyAre(String trace, String common, String emptyTrace) {
-    var forms = common == null ? null : HEX.parseHex(common);
+  @CsvSource({"'', false, 0000", "'', true, 0000", "0708, false, ''", "0708, true, ''"})
+  void aMarkLeavesTheEventAndItsTraceAsTheyAre(String trace, boolean common, String emptyTrace) {
     var plain =
-        new EventMessage(new UUID(1, 2), 6, "shop", "größe", "json", new byte[] {3, 4}, forms)
+        new EventMessage(new UUID(1, 2), 6, "shop", "größe", "json", new byte[] {3, 4}, common)
             .withTrace(HEX.parseHex(trace))
             .encode();
 

@@ -99,7 +99,7 @@ class EventTracesTest {
 
   @Test
   void aTraceOnlyAppendsToTheReleasedFormat() {
-    var plain = new EventMessage(new UUID(1, 2), 3, "", "note", "json", new byte[] {4}, null);
+    var plain = new EventMessage(new UUID(1, 2), 3, "", "note", "json", new byte[] {4}, false);
 
     assertThat(plain.withTrace(new byte[] {5}).encode())
         .startsWith(plain.encode())

@@ -7,14 +7,14 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * Events with the mark of an eviction, and the notice of dropped events, as 3e6c22ad writes them.
- * Members exchange them during an upgrade, so a new format adds a sample and changes none.
+ * Events with the mark of an eviction, and the notice of dropped events, as the release writes
+ * them. Members exchange them during an upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 
   private static final HexFormat HEX = HexFormat.of();
   private static final EventMessage EVENT =
-      new EventMessage(new UUID(1, 2), 6, "shop", "placed", "json", new byte[] {3, 4}, null);
+      new EventMessage(new UUID(1, 2), 6, "shop", "placed", "json", new byte[] {3, 4}, false);
   private static final String BEFORE_THE_TRACE =
       "01000000000000000100000000000000020000000000000006000473686f700006706c6163656400"
           + "046a736f6e000000020304ffffffff";

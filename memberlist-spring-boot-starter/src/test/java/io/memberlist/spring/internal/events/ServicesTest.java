@@ -262,10 +262,10 @@ class ServicesTest {
   void whatNobodyHearsOrCanReadIsSaidOnceATypeWithARemedy(CapturedOutput output) {
     var unreadable =
         new EventMessage(
-            new UUID(0, 1), 0, EventMessage.ALL, "article-sold", "cbor", new byte[] {1}, null);
+            new UUID(0, 1), 0, EventMessage.ALL, "article-sold", "cbor", new byte[] {1}, false);
     var another =
         new EventMessage(
-            new UUID(0, 2), 0, EventMessage.ALL, "article-sold", "cbor", new byte[] {2}, null);
+            new UUID(0, 2), 0, EventMessage.ALL, "article-sold", "cbor", new byte[] {2}, false);
     var unheard = new ArrayList<>(published(new SharedEvent("one")));
     unheard.addAll(published(new SharedEvent("two")));
 
