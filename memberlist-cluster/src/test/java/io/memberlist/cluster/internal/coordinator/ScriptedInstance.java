@@ -152,7 +152,7 @@ final class ScriptedInstance implements ChannelHandler, QuorumGuard.User {
         runs,
         false,
         waiting,
-        new Profile(!scene.unready.contains(node.name()), clock, jobs, null));
+        new Profile(!scene.unready.contains(node.name()), clock, jobs, List.of()));
   }
 
   @Override

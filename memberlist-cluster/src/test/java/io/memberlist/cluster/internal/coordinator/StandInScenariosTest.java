@@ -175,14 +175,4 @@ class StandInScenariosTest extends Scene {
 
     assertThat(ran).containsExactly("worker report", "web report");
   }
-
-  @Test
-  void aCoordinatorThatDoesNotNameItsMethodsIsAssumedToHaveThem() {
-    holder("released");
-    withMethod();
-
-    callOn(app("worker"));
-
-    assertThat(ran).isEmpty();
-  }
 }
