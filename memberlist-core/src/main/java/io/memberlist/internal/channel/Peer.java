@@ -25,21 +25,6 @@ final class Peer {
   /** Two clocks are taken to differ in speed by at most one part in this many. */
   private static final int DRIFT_DIVISOR = 500;
 
-  /**
-   * When a new process replaces a peer that has left the cluster, the old process is assumed to
-   * have stopped this long after its last answer to a ping. Answers can be lost, so it is also
-   * assumed to have run until at least this close to the new process's start.
-   */
-  private static final long STOPPED_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
-  /**
-   * The assumed minimum time between the shutdown of a peer that has left the cluster and the start
-   * of a new process under the same node name.
-   */
-  private static final long FASTEST_START_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-
-  private static final long STILL_OPEN = Long.MAX_VALUE;
-
   /** Whether a peer's software supports the channel protocol. */
   enum Support {
     UNKNOWN,
@@ -55,6 +40,13 @@ final class Peer {
    * @param startedAfter the earliest time at which the peer can have started
    */
   record Answer(long session, long askedAt, long startedAfter) {}
+
+  /**
+   * A peer's notice that it has closed its links. A peer that has left accepts no message after it.
+   *
+   * @param at when the notice arrived
+   */
+  private record Closure(long session, long at) {}
 
   final String name;
   final Map<ChannelBuffer, Link> links = new LinkedHashMap<>();
@@ -119,13 +111,8 @@ final class Peer {
   private volatile @Nullable Answer lastAnswer;
   private boolean sessionLeft;
 
-  /**
-   * When the peer's session closed its links after a leave, from which time on it accepts no
-   * message. It is {@link #STILL_OPEN} until then, or {@code NEVER} if no such link has been heard.
-   */
-  private volatile long closedAt = Link.NEVER;
-
-  private long receiptAt;
+  /** It names its session, because it can arrive before that session's first answer to a ping. */
+  private volatile @Nullable Closure closure;
 
   /** When the peer's entry in the member table last changed. */
   private long newsAt = Link.NEVER;
@@ -275,8 +262,7 @@ final class Peer {
       helloAt = Long.MAX_VALUE;
     }
     boolean handedOver = sessionLeft && !SessionIds.ofOneNode(session, receipt.session());
-    long stoppedAt = receiptAt + STOPPED_AFTER_NANOS;
-    receiptAt = now;
+    long handedOverAt = handedOver ? closedAt(session) : Long.MAX_VALUE;
     boolean firstHeardAfterNews = session == 0 && now - receipt.uptime() + drift < newsAt;
     boolean isNewProcess = !sameSession && !firstHeardAfterNews;
     if (listed || isNewProcess) {
@@ -298,29 +284,22 @@ final class Peer {
       session = receipt.session();
       startedAfter = earliestStart;
       startedBefore = now - receipt.uptime() + drift;
-      predecessorEndedBefore = handedOver ? handedOverBefore(stoppedAt) : startedBefore;
-      closedAt = Link.NEVER;
+      predecessorEndedBefore = Math.min(handedOverAt, startedBefore);
     }
     return true;
   }
 
   /** Records a frame that the peer has sent while it is not listed. The caller needs no lock. */
   void noteFrame(Frame.Data data, long now) {
-    if (!data.channel().isEmpty() && hasAnswered(data.session(), Link.NEVER)) {
-      long at = data.activity() == Frame.Activity.CLOSED ? now : STILL_OPEN;
-      closedAt = closedAt == Link.NEVER ? at : Math.min(closedAt, at);
+    boolean closes = data.activity() == Frame.Activity.CLOSED && !data.channel().isEmpty();
+    if (closes && closedAt(data.session()) == Long.MAX_VALUE) {
+      closure = new Closure(data.session(), now);
     }
   }
 
-  /**
-   * Returns until when a predecessor that had left could receive messages. Its links tell that.
-   * Without any, it is assumed to have stopped soon after its last answer, at {@code stoppedAt}.
-   */
-  private long handedOverBefore(long stoppedAt) {
-    if (closedAt != Link.NEVER) {
-      return Math.min(closedAt, startedBefore);
-    }
-    long endedBefore = Math.max(stoppedAt, startedBefore - STOPPED_AFTER_NANOS);
-    return Math.min(startedBefore - FASTEST_START_NANOS, endedBefore);
+  /** Returns when that session was first heard to close a link, or else {@code Long.MAX_VALUE}. */
+  private long closedAt(long ofSession) {
+    var heard = closure;
+    return heard != null && heard.session == ofSession ? heard.at : Long.MAX_VALUE;
   }
 }

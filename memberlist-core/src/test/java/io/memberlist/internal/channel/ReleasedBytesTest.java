@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 /**
- * Link reports and the codes in frames as 3e6c22ad writes them. Members exchange them during an
+ * Link reports and the codes in frames as the release writes them. Members exchange them during an
  * upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {

@@ -54,7 +54,7 @@ class RestartTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 10, 100, 400, 1000, 1500, 2000, 2500, 3000, 3500})
   void aGracefulRestartUnderABusySenderIsNoGap(int startsAt) {
-    a.learn("b", LEFT);
+    leave();
     a.send("the last that the old process confirms");
     network.runSeconds(0.01);
     b.stop();
@@ -75,6 +75,7 @@ class RestartTest {
     network.runSeconds(1);
     var late = network.join("c");
     late.learn("b", LEFT);
+    b.learn("b", LEFT);
     b.learn("c", ALIVE);
     b.send("while it drains");
     network.runSeconds(0.5);
@@ -89,8 +90,8 @@ class RestartTest {
   }
 
   @Test
-  void aDistantSuccessorGetsItsFirstMessageIfItsPredecessorHasLongBeenSilent() {
-    a.learn("b", LEFT);
+  void aDistantSuccessorGetsItsFirstMessageIfItsPredecessorHasClosedItsLinks() {
+    leave();
     b.stop();
     network.latency = 100_000_000;
     var successor = network.start("b");
