@@ -98,17 +98,13 @@ public interface Memberlist extends AutoCloseable {
    * Returns the fatal error that stopped this node, as reported to {@link
    * EventDelegate#notifyFailure}. Empty if there was none; cleared by the next {@link #start()}.
    */
-  default Optional<Throwable> failure() {
-    return Optional.empty();
-  }
+  Optional<Throwable> failure();
 
   /**
    * Returns the problems that this node has detected in its own operation, or an empty list if
    * there are none. Never blocks, whatever the state of the node.
    */
-  default List<Problem> problems() {
-    return List.of();
-  }
+  List<Problem> problems();
 
   /**
    * Joins a cluster as {@link #join(Collection, Duration)} does, and throws the same exceptions,
@@ -191,11 +187,9 @@ public interface Memberlist extends AutoCloseable {
    * current. A new round-trip time is not a change. The number may grow without a visible change.
    * Read it before the members.
    *
-   * @return 0 if there is no version: the node is stopped, or the implementation keeps none
+   * @return 0 if the node is stopped
    */
-  default long membershipVersion() {
-    return 0;
-  }
+  long membershipVersion();
 
   /** Returns all known nodes, including those that failed or left and are not yet pruned. */
   List<Node> allNodes();
@@ -206,9 +200,7 @@ public interface Memberlist extends AutoCloseable {
    * snapshot, with the failure time as {@link Node#stateChange()}. If rejoin is disabled, a member
    * is listed until its record is pruned.
    */
-  default List<Node> missing() {
-    return allNodes().stream().filter(node -> node.state() == NodeState.DEAD).toList();
-  }
+  List<Node> missing();
 
   /** Returns the number of {@link #members()}. */
   int numMembers();
@@ -285,9 +277,7 @@ public interface Memberlist extends AutoCloseable {
    *     that the node itself uses
    * @throws IllegalStateException if a channel of that name is open
    */
-  default Channel channel(String name, ChannelHandler handler) {
-    return MemberlistFactory.behind(this).channel(name, handler);
-  }
+  Channel channel(String name, ChannelHandler handler);
 
   /**
    * Sends an application message as a single UDP packet, to the receiver's {@link

@@ -6,7 +6,6 @@ import io.memberlist.internal.codec.PacketDecoder;
 import io.memberlist.internal.codec.PacketEncoder;
 import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.node.DefaultMemberlist;
-import io.memberlist.internal.node.WrappedNodes;
 import io.memberlist.transport.NetTransport;
 import java.util.List;
 
@@ -30,10 +29,5 @@ public final class MemberlistFactory {
         Protocol.class,
         PacketEncoder.class,
         PacketDecoder.class);
-  }
-
-  /** Returns the node that an application's wrapper forwards to, or throws if there is none. */
-  public static Memberlist behind(Memberlist wrapper) {
-    return WrappedNodes.behind(wrapper);
   }
 }

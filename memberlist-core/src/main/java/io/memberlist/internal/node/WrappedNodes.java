@@ -8,9 +8,8 @@ import java.util.Map;
 import java.util.WeakHashMap;
 
 /**
- * Finds the node behind an application's wrapper of {@link Memberlist}. A wrapper that was written
- * before channels existed cannot forward that method, but it forwards the node's one {@link
- * Statistics} object.
+ * Finds the node behind a spy, a proxy or another wrapper of {@link Memberlist}. The wrapper is
+ * recognised by the node's one {@link Statistics} object, which it passes on.
  */
 public final class WrappedNodes {
 
@@ -27,39 +26,22 @@ public final class WrappedNodes {
    * not follow steps of the wall clock. A stopped, simulated or fake node gives the wall clock's.
    */
   public static Instant now(Memberlist wrapper) {
-    try {
-      return ((DefaultMemberlist) behind(wrapper)).now();
-    } catch (RuntimeException mockOrFake) {
-      return Instant.now();
-    }
+    return unwrap(wrapper) instanceof DefaultMemberlist node ? node.now() : Instant.now();
   }
 
   /** Returns the node that the wrapper forwards to, or the wrapper itself if it is a fake. */
   public static Memberlist unwrap(Memberlist wrapper) {
+    Statistics statistics;
     try {
-      return behind(wrapper);
+      statistics = wrapper.statistics();
     } catch (RuntimeException mockOrFake) {
       return wrapper;
     }
-  }
-
-  /**
-   * Returns the node that the wrapper forwards to.
-   *
-   * @throws UnsupportedOperationException if there is none
-   */
-  public static Memberlist behind(Memberlist wrapper) {
-    var statistics = wrapper.statistics();
     WeakReference<Memberlist> reference;
     synchronized (WrappedNodes.class) {
       reference = NODES.get(statistics);
     }
     var node = reference == null ? null : reference.get();
-    if (node == null) {
-      throw new UnsupportedOperationException(
-          wrapper.getClass().getName()
-              + " must forward channel(name, handler) to the Memberlist it wraps");
-    }
-    return node;
+    return node == null ? wrapper : node;
   }
 }
