@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.actuate;
 
-import io.memberlist.spring.internal.ConditionalOnNotExcluded;
 import io.memberlist.spring.internal.boot3.Boot3CacheMeters;
 import io.memberlist.spring.internal.boot3.Boot3Health;
 import io.memberlist.spring.internal.cache.CacheEvictions;
@@ -28,7 +27,6 @@ public final class MemberlistBoot3AutoConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthContributor")
-  @ConditionalOnNotExcluded(MemberlistHealthContributorAutoConfiguration.class)
   @Import(Boot3Health.class)
   static class Health {
 
