@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 /**
- * The headers of a trace as 3e6c22ad writes them, for events and requests. Members exchange them
+ * The headers of a trace as the release writes them, for events and requests. Members exchange them
  * during an upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {

@@ -30,7 +30,7 @@ import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 
 /**
- * The evictions of Hibernate's cache as 3e6c22ad writes them. Members exchange them during an
+ * The evictions of Hibernate's cache as the release writes them. Members exchange them during an
  * upgrade, so a new format adds a sample and changes none.
  */
 // The samples contain the names of the entities, so this class must keep its name and package.

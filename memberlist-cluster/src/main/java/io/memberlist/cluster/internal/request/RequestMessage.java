@@ -35,8 +35,7 @@ sealed interface RequestMessage {
 
   /**
    * The tracing headers of a request, sent just before the {@link Question} with the same ID. It is
-   * encoded as a {@link Value} with ID 0 whose body starts with the real ID, so that versions
-   * without tracing ignore it as an answer to an unknown request.
+   * encoded as a {@link Value} with ID 0 whose body starts with the real ID.
    */
   record Trace(long id, byte[] headers) implements RequestMessage {
     static final int MAX_BYTES = 8192;

@@ -11,8 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Evictions and reports as 3e6c22ad writes them. Members exchange them during an upgrade, so a new
- * format adds a sample and changes none.
+ * Evictions and reports as the release writes them. Members exchange them during an upgrade, so a
+ * new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The steps of a key rotation and their reports as 3e6c22ad writes them. Members exchange them
+ * The steps of a key rotation and their reports as the release writes them. Members exchange them
  * during an upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {

@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Announcements of ownership as 3e6c22ad writes them. Members exchange them during an upgrade, so a
- * new format adds a sample and changes none.
+ * Announcements of ownership as the release writes them. Members exchange them during an upgrade,
+ * so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 

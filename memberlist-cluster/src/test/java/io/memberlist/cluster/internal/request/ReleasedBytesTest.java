@@ -11,8 +11,8 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 /**
- * Requests and their answers as 3e6c22ad writes them. Members exchange them during an upgrade, so a
- * new format adds a sample and changes none.
+ * Requests and their answers as the release writes them. Members exchange them during an upgrade,
+ * so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 

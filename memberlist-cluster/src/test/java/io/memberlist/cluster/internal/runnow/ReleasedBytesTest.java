@@ -7,8 +7,8 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 /**
- * The messages of a run on demand as 3e6c22ad writes them. Members exchange them during an upgrade,
- * so a new format adds a sample and changes none.
+ * The messages of a run on demand as the release writes them. Members exchange them during an
+ * upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 

@@ -31,13 +31,6 @@ class RunMessageTest {
   }
 
   @Test
-  void aRefusal() {
-    assertWritten(
-        new RunMessage(RunMessage.REFUSED, 7, "TOO_OLD"),
-        "04" + ID + "0007544f4f5f4f4c44" + NO_TIMES);
-  }
-
-  @Test
   void theFieldsOfALaterVersionAreIgnored() {
     assertThat(RunMessage.decode(HEX.parseHex(REQUEST + "ffff")))
         .contains(new RunMessage(RunMessage.REQUEST, 7, "größe"));

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The messages of the roll call as 3e6c22ad writes them. Members exchange them during an upgrade,
- * so a new format adds a sample and changes none.
+ * The messages of the roll call as the release writes them. Members exchange them during an
+ * upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 

@@ -228,7 +228,7 @@ final class SharedCaches implements LocalCaches {
 
   /**
    * Returns the settings to compare across instances. An empty exclusion list is omitted, because
-   * 3e6c22ad omits it, and its instances would appear to differ.
+   * instances of the release omit it, and would appear to differ during an upgrade.
    */
   Map<String, String> settings() {
     var shared = listed.isEmpty() ? "all local caches" : listed.text();

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * Converts a report to bytes and back. Later versions may append fields, which a reader ignores.
  * Writing and reading both escape every text and limit its length.
  *
- * <p>The details of jobs are in an optional section after the {@code truncated} flag, because
- * 3e6c22ad writes them so. Each entry is prefixed with its job's index.
+ * <p>The details of jobs are in an optional section after the {@code truncated} flag, where
+ * instances of the release expect them. Each entry is prefixed with its job's index.
  */
 final class ReportCodec {
 

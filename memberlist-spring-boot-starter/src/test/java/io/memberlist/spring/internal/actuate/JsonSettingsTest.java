@@ -36,7 +36,7 @@ import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 
 /**
  * Crosses the endpoint's operations with the application's JSON settings. The twin has default
- * settings and no isolated mapper, so it answers as the releases did.
+ * settings and no isolated mapper, so its answers are the usual ones.
  */
 @Tag("boot")
 @Tag("sockets")

@@ -18,8 +18,8 @@ import org.springframework.cloud.bus.event.UnknownRemoteApplicationEvent;
 import org.springframework.messaging.converter.MessageConverter;
 
 /**
- * Messages of Spring Cloud Bus as 3e6c22ad writes them. Members exchange them during an upgrade, so
- * a new format adds a sample and changes none.
+ * Messages of Spring Cloud Bus as the release writes them. Members exchange them during an upgrade,
+ * so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 

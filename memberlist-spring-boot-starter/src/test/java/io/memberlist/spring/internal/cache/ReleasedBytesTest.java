@@ -19,8 +19,8 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
 
 /**
- * Keys and resets as 3e6c22ad writes them. Members exchange them during an upgrade, so a new format
- * adds a sample and changes none.
+ * Keys and resets as the release writes them. Members exchange them during an upgrade, so a new
+ * format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Questions and reports as 3e6c22ad writes them. Members exchange them during an upgrade, so a new
- * format adds a sample and changes none.
+ * Questions and reports as the release writes them. Members exchange them during an upgrade, so a
+ * new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 

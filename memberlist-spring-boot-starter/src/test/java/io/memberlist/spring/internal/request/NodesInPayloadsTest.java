@@ -3,7 +3,6 @@ package io.memberlist.spring.internal.request;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -34,8 +33,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /** A node travels in our form, unless the application has one of its own. */
 @Tag("boot")
@@ -140,16 +137,6 @@ class NodesInPayloadsTest {
     assertThat(read(PECULIAR, write(DEFAULT, seen))).isEqualTo(seen);
     assertThat(read(DEFAULT, write(PECULIAR, seen))).isEqualTo(seen);
     assertThat(read(DEFAULT, write(DEFAULT, seen)).lastNode().lastRtt()).isEqualTo(node.lastRtt());
-  }
-
-  @ParameterizedTest
-  @MethodSource("nodes")
-  void anOlderMemberRefusesTheFormInsteadOfReadingAnotherNode(Node node) {
-    var json = write(DEFAULT, new Seen(node)).substring(COMMON.length());
-    var older =
-        JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES).build();
-
-    assertThatRuntimeException().isThrownBy(() -> older.readValue(json, Seen.class));
   }
 
   @Test

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The bodies of requests and answers as 3e6c22ad writes them. Members exchange them during an
+ * The bodies of requests and answers as the release writes them. Members exchange them during an
  * upgrade, so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {

@@ -25,8 +25,8 @@ import org.springframework.messaging.support.MessageBuilder;
 import org.springframework.util.MimeTypeUtils;
 
 /**
- * Relayed WebSocket messages as 3e6c22ad writes them. Members exchange them during an upgrade, so a
- * new format adds a sample and changes none.
+ * Relayed WebSocket messages as the release writes them. Members exchange them during an upgrade,
+ * so a new format adds a sample and changes none.
  */
 class ReleasedBytesTest {
 
