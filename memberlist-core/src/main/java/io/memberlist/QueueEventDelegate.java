@@ -35,7 +35,7 @@ public final class QueueEventDelegate implements EventDelegate {
   private void put(Kind kind, Node node) {
     try {
       queue.put(new MembershipChange(kind, node));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new OperationInterruptedException(
           "waiting for room in the queue of membership changes was interrupted");

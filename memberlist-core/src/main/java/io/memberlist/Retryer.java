@@ -178,7 +178,7 @@ public final class Retryer {
   private void sleep(Duration duration, RuntimeException failure) {
     try {
       sleep.sleep(duration);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       var interrupted =
           new OperationInterruptedException("waiting for the next try was interrupted");

@@ -93,7 +93,7 @@ public final class Blob {
   public static byte[] parseHex(String hex) {
     try {
       return HexFormat.of().parseHex(withoutBlanks(hex));
-    } catch (IllegalArgumentException notPlain) {
+    } catch (IllegalArgumentException _) {
       return parseOtherHex(hex);
     }
   }

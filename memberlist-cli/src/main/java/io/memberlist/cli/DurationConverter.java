@@ -57,7 +57,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
       if (!duration.isNegative()) {
         return duration.compareTo(LONGEST) < 0 ? duration : LONGEST;
       }
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       // Reported below.
     }
     throw none(text);

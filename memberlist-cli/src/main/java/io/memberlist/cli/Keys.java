@@ -73,7 +73,7 @@ public final class Keys {
   public static byte[] bytes(String option) {
     try {
       return parse(option);
-    } catch (IllegalArgumentException noKey) {
+    } catch (IllegalArgumentException _) {
       return option.startsWith(HEX) ? hex(option) : option.getBytes(StandardCharsets.UTF_8);
     }
   }
@@ -98,7 +98,7 @@ public final class Keys {
         keys.add(parse(each, lessProbable));
       }
     }
-    return keys.isEmpty() ? Keyring.empty() : Keyring.of(keys, keys.get(0));
+    return keys.isEmpty() ? Keyring.empty() : Keyring.of(keys, keys.getFirst());
   }
 
   /** Parses a keyring file in Serf's format, a JSON array. Errors never quote the keys. */
@@ -107,7 +107,7 @@ public final class Keys {
       if (Json.parse("{\"keys\":" + text + "}").get("keys") instanceof List<?> keys) {
         return keys;
       }
-    } catch (IllegalArgumentException showsTheKeys) {
+    } catch (IllegalArgumentException _) {
       // Reported below, without the keys.
     }
     throw new IllegalArgumentException("the keyring file is not a JSON array of keys in base64");
@@ -128,7 +128,7 @@ public final class Keys {
     }
     try {
       return Keyring.parseKey(text);
-    } catch (InvalidKeyException e) {
+    } catch (InvalidKeyException _) {
       return checked(raw);
     }
   }
@@ -144,7 +144,7 @@ public final class Keys {
   private static byte[] hex(String text) {
     try {
       return HexFormat.of().parseHex(text.substring(HEX.length()).strip());
-    } catch (IllegalArgumentException showsTheKey) {
+    } catch (IllegalArgumentException _) {
       throw new IllegalArgumentException("a key is not hex, although it starts with hex:");
     }
   }

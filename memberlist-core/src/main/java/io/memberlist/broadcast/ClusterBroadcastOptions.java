@@ -36,7 +36,7 @@ public record ClusterBroadcastOptions(
     atLeast("maxGossipBytes", maxGossipBytes, 0);
     atLeast("maxBytes", maxBytes, maxGossipBytes);
     atLeast("maxRemembered", maxRemembered, 1);
-    if (window.isNegative() || window.isZero()) {
+    if (!window.isPositive()) {
       throw new IllegalArgumentException("window must be greater than 0, not " + window);
     }
   }

@@ -83,7 +83,7 @@ final class JoinLoop implements Runnable {
   public void run() {
     try {
       joinUntilDone();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | Error e) {
       log.error("Unexpected error while joining the cluster", e);
@@ -134,7 +134,7 @@ final class JoinLoop implements Runnable {
     JoinResult result;
     try {
       result = join(entries);
-    } catch (OperationInterruptedException | IllegalStateException stopped) {
+    } catch (OperationInterruptedException | IllegalStateException _) {
       return null;
     } catch (MemberlistException e) {
       if (!hasJoined()) {

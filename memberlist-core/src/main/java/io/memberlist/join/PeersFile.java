@@ -96,7 +96,7 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
     try {
       var text = SettingText.decode(Files.readAllBytes(file));
       return text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return List.of();
     } catch (IOException | RuntimeException e) {
       log.warn("{} cannot be read: {}", file, e.toString());
@@ -247,7 +247,7 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
   private void scheduleWrite() {
     try {
       CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, this::startWrite).execute(this::write);
-    } catch (OutOfMemoryError noThread) {
+    } catch (OutOfMemoryError _) {
       write();
     }
   }
@@ -257,7 +257,7 @@ public final class PeersFile implements EventDelegate, AutoCloseable {
     try {
       // Not the common pool: after one failure, it queues further tasks without starting a worker.
       threads.newThread("memberlist-peers-file", write).start();
-    } catch (OutOfMemoryError noThread) {
+    } catch (OutOfMemoryError _) {
       scheduleWrite();
     }
   }

@@ -62,7 +62,7 @@ public final class RetryingJoin implements AutoCloseable {
   public void await() {
     try {
       loop.outcome().get();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new OperationInterruptedException("interrupted while waiting for the first join");
     } catch (ExecutionException e) {
@@ -85,7 +85,7 @@ public final class RetryingJoin implements AutoCloseable {
     thread.interrupt();
     try {
       thread.join(CLOSE_TIMEOUT_MILLIS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -103,7 +103,7 @@ public final class MockTransport implements Transport {
       var bytes = Arrays.copyOfRange(buffer, offset, offset + length);
       try {
         target.reader.execute(() -> target.receive(listener, bytes, address()));
-      } catch (RejectedExecutionException e) {
+      } catch (RejectedExecutionException _) {
         AsyncLog.write(() -> log.debug("Packet to {} was lost: too many are waiting", to));
       }
     }
@@ -113,7 +113,7 @@ public final class MockTransport implements Transport {
   @Override
   public StreamConnection dial(Address to, Duration timeout) throws IOException {
     requireRunning();
-    if (timeout.isNegative() || timeout.isZero()) {
+    if (!timeout.isPositive()) {
       throw new SocketTimeoutException("no time left to connect to " + to);
     }
     var target = network.route(to);

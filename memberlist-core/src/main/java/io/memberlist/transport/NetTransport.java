@@ -104,7 +104,7 @@ public final class NetTransport implements Transport {
       }
       return new AdvertisedAddress(literal, advertisedPort, "configured");
     }
-    var bound = requireNonNull(IpAddress.parse(bindAddrs.get(0)));
+    var bound = requireNonNull(IpAddress.parse(bindAddrs.getFirst()));
     return IpAddress.isUnspecified(bound)
         ? addressOfMachine(advertisedPort)
         : new AdvertisedAddress(bound, advertisedPort, "bind address");
@@ -185,7 +185,7 @@ public final class NetTransport implements Transport {
     try {
       var packet = new DatagramPacket(buffer, offset, length, to.socketAddress());
       long sentNanos = System.nanoTime(); // taken before sending, so that no ack can precede it
-      sockets.packets.get(0).send(packet);
+      sockets.packets.getFirst().send(packet);
       return sentNanos;
     } catch (IllegalArgumentException e) {
       throw new IOException("cannot send to " + to + ": " + e.getMessage(), e);
@@ -195,7 +195,7 @@ public final class NetTransport implements Transport {
   @Override
   public StreamConnection dial(Address to, Duration timeout) throws IOException {
     requireResolved(to);
-    if (timeout.isNegative() || timeout.isZero()) {
+    if (!timeout.isPositive()) {
       throw new SocketTimeoutException("no time left to connect to " + to);
     }
     var socket = new Socket(Proxy.NO_PROXY); // members talk to each other directly

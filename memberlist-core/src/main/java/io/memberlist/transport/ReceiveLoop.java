@@ -71,7 +71,7 @@ final class ReceiveLoop implements Runnable {
     backoffNanos = Math.min(2 * nanos, MAX_BACKOFF_NANOS);
     try {
       pause.nanos(nanos);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       // a listener left this interrupt behind; only stopping the transport ends the loop
     }
   }

@@ -29,7 +29,7 @@ final class UdpDrops {
     for (var table : TABLES) {
       try (var lines = Files.lines(table)) {
         drops += lines.skip(1).mapToLong(line -> of(address, port, line)).sum();
-      } catch (IOException | RuntimeException e) {
+      } catch (IOException | RuntimeException _) {
         // this is not Linux, or the table is not readable
       }
     }

@@ -129,7 +129,7 @@ public final class RealCluster implements Cluster {
         history.awaitEvent(POLL_NANOS);
       }
       return true;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return false;
     }

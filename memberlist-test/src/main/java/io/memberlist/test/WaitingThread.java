@@ -60,7 +60,7 @@ final class WaitingThread implements AutoCloseable {
           giveUp(stuck());
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | Error e) {
       giveUp(e);

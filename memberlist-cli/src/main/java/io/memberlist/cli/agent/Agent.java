@@ -153,7 +153,7 @@ final class Agent {
     } catch (MemberlistException | IllegalStateException e) {
       var text = String.valueOf(e.getMessage());
       events.emit("log", Json.object().put("line", text), AgentText.plain(text));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     close();

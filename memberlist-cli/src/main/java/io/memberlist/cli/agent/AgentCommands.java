@@ -195,7 +195,7 @@ final class AgentCommands {
               "op is \"" + op + "\": expected list, add, use or remove");
     }
     var keys = ring.keys().stream().map(HexFormat.of()::formatHex).toList();
-    reply.put("keys", keys).put("primary", keys.get(0));
+    reply.put("keys", keys).put("primary", keys.getFirst());
   }
 
   private void set(String name, Arguments arguments) {

@@ -156,7 +156,7 @@ final class FaultyTransport implements Transport {
   private static void closeQuietly(StreamConnection connection) {
     try {
       connection.close();
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       // The peer sees a closed stream either way.
     }
   }

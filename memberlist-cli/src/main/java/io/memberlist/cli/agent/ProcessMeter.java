@@ -52,7 +52,7 @@ public final class ProcessMeter {
           .mapToLong(Long::parseLong)
           .findFirst()
           .orElse(0);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return 0;
     }
   }

@@ -104,7 +104,7 @@ final class ClusterRun {
   }
 
   private void joinAll() throws InterruptedException {
-    var first = nodes.get(0).localNode();
+    var first = nodes.getFirst().localNode();
     var seed = List.of(first.name() + "/127.0.0.1:" + first.port());
     if (settings.joinMode() == ClusterCommand.JoinMode.SERIAL) {
       nodes.subList(1, nodes.size()).forEach(node -> join(node, seed));
@@ -119,7 +119,7 @@ final class ClusterRun {
   private void join(Memberlist node, List<String> seed) {
     try {
       node.join(seed);
-    } catch (MemberlistException e) {
+    } catch (MemberlistException _) {
       joinErrors.incrementAndGet();
     }
   }
@@ -164,11 +164,11 @@ final class ClusterRun {
       noticed = observer.detections();
     }
     boolean all = !noticed.isEmpty() && noticed.size() == settings.nodes() - 1;
-    json.put("detectFirstMs", noticed.isEmpty() ? null : (noticed.get(0) - start) / 1e6)
+    json.put("detectFirstMs", noticed.isEmpty() ? null : (noticed.getFirst() - start) / 1e6)
         .put(
             "detectMedianMs",
             noticed.isEmpty() ? null : (noticed.get(noticed.size() / 2) - start) / 1e6)
-        .put("detectAllMs", all ? (noticed.get(noticed.size() - 1) - start) / 1e6 : null)
+        .put("detectAllMs", all ? (noticed.getLast() - start) / 1e6 : null)
         .put("detectedBy", noticed.size());
   }
 
@@ -184,7 +184,7 @@ final class ClusterRun {
     try {
       var fields = Files.readString(Path.of("/proc/loadavg")).split(" ", 4);
       return Arrays.stream(fields, 0, 3).map(Double::valueOf).toList();
-    } catch (IOException | NumberFormatException e) {
+    } catch (IOException | NumberFormatException _) {
       return List.of();
     }
   }

@@ -154,7 +154,7 @@ public final class DecodeCommand implements Callable<Integer> {
       }
     } catch (DamagedCaptureException e) {
       printer.complain(String.valueOf(e.getMessage()));
-    } catch (EOFException | ZipException e) {
+    } catch (EOFException | ZipException _) {
       printer.complain(InputFile.DAMAGED_GZIP);
     }
   }

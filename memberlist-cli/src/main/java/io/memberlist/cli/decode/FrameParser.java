@@ -48,7 +48,7 @@ final class FrameParser {
     try {
       int ip = ipOffset(frame.linkType(), frame.bytes());
       return ip < 0 ? null : ofIp(frame, ip);
-    } catch (IndexOutOfBoundsException tooShort) {
+    } catch (IndexOutOfBoundsException _) {
       if (frame.cut()) {
         cut++;
         lastCut = frame;

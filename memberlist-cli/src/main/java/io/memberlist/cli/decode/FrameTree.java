@@ -60,7 +60,7 @@ final class FrameTree {
   private static void addLink(Data data, Map<String, Object> tree) {
     var reports = LinkReport.in(data);
     var payload = new byte[data.length()];
-    data.payload().get(0).get(payload);
+    data.payload().getFirst().get(payload);
     tree.put("channel", data.channel());
     tree.put("peerSession", HEX.toHexDigits(data.peerSession()));
     tree.put("link", HEX.toHexDigits(data.link()));

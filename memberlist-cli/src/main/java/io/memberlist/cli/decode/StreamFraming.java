@@ -44,7 +44,7 @@ final class StreamFraming {
     try {
       reader.reset(body.array(), body.offset(), body.length()).skip();
       return reader.position() == body.length();
-    } catch (MalformedMessageException | IOException e) {
+    } catch (MalformedMessageException | IOException _) {
       return false;
     }
   }

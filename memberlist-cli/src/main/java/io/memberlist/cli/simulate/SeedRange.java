@@ -23,7 +23,7 @@ record SeedRange(long from, long to) {
           throw new TypeConversionException("'" + text + "' ends before it begins");
         }
         return seeds;
-      } catch (NumberFormatException e) {
+      } catch (NumberFormatException _) {
         throw new TypeConversionException("'" + text + "' is not FROM..TO");
       }
     }

@@ -133,7 +133,7 @@ final class ExchangeSource implements Source {
         throw unchecked;
       }
       throw failure instanceof IOException io ? io : new IOException(failure);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while waiting for an answer");
     } finally {

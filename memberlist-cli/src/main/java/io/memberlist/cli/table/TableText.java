@@ -27,7 +27,7 @@ final class TableText {
 
   /** Aligns rows of equal length into columns. Only member states are coloured. */
   static String aligned(List<List<String>> lines, boolean colour) {
-    var widths = new int[lines.get(0).size()];
+    var widths = new int[lines.getFirst().size()];
     for (var line : lines) {
       for (int i = 0; i < widths.length; i++) {
         widths[i] = Math.max(widths[i], line.get(i).length());

@@ -96,7 +96,7 @@ public final class Requests implements AutoCloseable {
   /** Asks the member of that name, which may be the local node. */
   public <Q, A> CompletableFuture<Answer<A>> ask(String member, RequestType<Q, A> type, Q request) {
     return ask(List.of(member), type, request, limits.timeout())
-        .thenApply(answers -> answers.all().get(0));
+        .thenApply(answers -> answers.all().getFirst());
   }
 
   /**
@@ -130,7 +130,7 @@ public final class Requests implements AutoCloseable {
     Objects.requireNonNull(key, "key");
     return channel
         .askOwner(owners, key, type, request, timeout)
-        .thenApply(answers -> answers.all().get(0));
+        .thenApply(answers -> answers.all().getFirst());
   }
 
   /** Lets traces continue in handlers. This is for the starter, and may change in any release. */

@@ -68,7 +68,7 @@ record Drain(ChannelSession session) {
     boolean progress = true;
     for (var busy = busyHandlers(); progress && !busy.isEmpty(); busy = busyHandlers()) {
       long left = end - session.host.uptime();
-      progress = left > 0 && session.await(busy.get(0).whenDrained(), left);
+      progress = left > 0 && session.await(busy.getFirst().whenDrained(), left);
     }
     return Math.max(0, end - session.host.uptime());
   }

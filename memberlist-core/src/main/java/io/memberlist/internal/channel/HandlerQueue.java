@@ -121,7 +121,7 @@ final class HandlerQueue {
       byte[] message;
       try {
         message = each.next();
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         var gap = new Gap(sender, Gap.Cause.DROPPED);
         tell(gap, Level.WARN, "this node ran out of memory");
         break;

@@ -81,7 +81,7 @@ final class InboundLink {
       handlerQueue.addGap(new Gap(sender, Cause.DROPPED), Level.WARN, reason);
       reassembly.skipTo(data.first());
     }
-    boolean room = reassembly.accept(data.offset(), data.payload().get(0), sink(handlerQueue));
+    boolean room = reassembly.accept(data.offset(), data.payload().getFirst(), sink(handlerQueue));
     if (data.end() == end && next() == end && data.activity().compareTo(activity) > 0) {
       activity = data.activity();
       endedAt = activity == Activity.CLOSED ? now : Link.NEVER;

@@ -86,7 +86,7 @@ public record LinkReport(
     if (!LossReporter.owns(frame.channel())) {
       return reports;
     }
-    var payload = frame.payload().get(0).duplicate();
+    var payload = frame.payload().getFirst().duplicate();
     while (payload.remaining() >= Messages.PREFIX_BYTES) {
       int length = payload.getInt();
       if (length < 0 || length > payload.remaining()) {
@@ -96,7 +96,7 @@ public record LinkReport(
       payload.get(bytes);
       try {
         reports.add(decode(bytes, 0));
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         break;
       }
     }

@@ -58,7 +58,7 @@ public final class ForeignProtocol {
       marked.reset();
       var prefix = marked.readNBytes(Math.min(marked.available(), PREFIX_LENGTH));
       return of(prefix, 0, prefix.length);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return null; // Input that has outrun the mark was being read as a message.
     }
   }

@@ -100,7 +100,7 @@ public final class InboundFrame {
       var values = in.read(PushNodeState.SCHEMA);
       try {
         nodes.add(new PushNodeState(values));
-      } catch (MalformedMessageException nameIsNotUtf8) {
+      } catch (MalformedMessageException _) {
         // One bad name must not discard the other records.
       }
     }

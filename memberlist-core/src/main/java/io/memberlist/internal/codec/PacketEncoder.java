@@ -92,7 +92,7 @@ public final class PacketEncoder {
     if (messages.size() != 1 || current.encryptionKeys() == null) {
       return false;
     }
-    byte[] message = messages.get(0);
+    byte[] message = messages.getFirst();
     return message.length > 0
         && message[0] == MessageType.USER
         && message.length <= CompoundLayer.MAX_PART_LENGTH
@@ -103,13 +103,13 @@ public final class PacketEncoder {
   /** Combines the messages into one, leaving space before it for a checksum header. */
   private Buf combine(List<byte[]> messages, boolean alwaysCompound) {
     boolean single = messages.size() == 1 && !alwaysCompound;
-    if (messages.isEmpty() || single && messages.get(0).length == 0) {
+    if (messages.isEmpty() || single && messages.getFirst().length == 0) {
       throw new IllegalArgumentException("a packet needs messages, and each of them its type byte");
     }
-    int length = single ? messages.get(0).length : CompoundLayer.encodedLength(messages);
+    int length = single ? messages.getFirst().length : CompoundLayer.encodedLength(messages);
     plain = ensureCapacity(CrcLayer.HEADER_LENGTH + length, plain);
     if (single) {
-      System.arraycopy(messages.get(0), 0, plain, CrcLayer.HEADER_LENGTH, length);
+      System.arraycopy(messages.getFirst(), 0, plain, CrcLayer.HEADER_LENGTH, length);
     } else {
       CompoundLayer.encode(messages, plain, CrcLayer.HEADER_LENGTH);
     }

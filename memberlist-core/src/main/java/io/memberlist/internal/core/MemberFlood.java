@@ -98,8 +98,8 @@ final class MemberFlood {
       context.acks.await(ping.seqNo(), deadline, (payload, received, at) -> endBurst());
       broadcasts.sendWithoutPiggyback(member.info().address(), member.name(), false, ping);
     }
-    if (!sample.isEmpty() && context.mayPingByStream(sample.get(0).info())) {
-      pingByStream(sample.get(0).info(), deadline); // a real cluster may have UDP blocked
+    if (!sample.isEmpty() && context.mayPingByStream(sample.getFirst().info())) {
+      pingByStream(sample.getFirst().info(), deadline); // a real cluster may have UDP blocked
     }
   }
 

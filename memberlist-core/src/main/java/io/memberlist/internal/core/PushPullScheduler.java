@@ -111,7 +111,7 @@ final class PushPullScheduler {
    */
   private @Nullable PeerAddress randomPeer() {
     var chosen = table.random(1, this::isAlivePeer);
-    return chosen.isEmpty() ? null : chosen.get(0).peer();
+    return chosen.isEmpty() ? null : chosen.getFirst().peer();
   }
 
   /** Returns a random alive peer, and null only if there really is none. */

@@ -314,7 +314,7 @@ final class AddressMonitor {
     if (!sources.isEmpty()
         && !sources.contains(ip())
         && sources.stream().noneMatch(machine::isBridge)) {
-      move(sources.get(0), "address from which other members are reached");
+      move(sources.getFirst(), "address from which other members are reached");
     }
   }
 
@@ -331,7 +331,7 @@ final class AddressMonitor {
   private @Nullable InetAddress replacement() {
     var sources = sourcesForPeers();
     if (!sources.isEmpty()) {
-      return sources.get(0);
+      return sources.getFirst();
     }
     boolean anyNetwork = config.advertiseNetwork().isEmpty();
     var choice = !anyNetwork || cluster.isAlone() ? choice() : null;

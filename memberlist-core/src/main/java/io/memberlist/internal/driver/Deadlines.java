@@ -44,7 +44,7 @@ final class Deadlines {
   @Nullable Future<?> scheduleAt(long nanos, Runnable action) {
     try {
       return executor.schedule(action, nanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       return null;
     }
   }

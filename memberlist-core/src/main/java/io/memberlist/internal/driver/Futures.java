@@ -22,7 +22,7 @@ final class Futures {
     }
     try {
       return future.get();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       throw interrupted(operation);
     } catch (ExecutionException e) {
       throw unchecked(e);
@@ -34,7 +34,7 @@ final class Futures {
       throws TimeoutException {
     try {
       return future.get(timeoutNanos, TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       throw interrupted(operation);
     } catch (ExecutionException e) {
       throw unchecked(e);

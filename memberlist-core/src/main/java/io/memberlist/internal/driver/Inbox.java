@@ -72,7 +72,7 @@ final class Inbox {
         sleeping = true;
         try {
           remaining = notEmpty.awaitNanos(remaining);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
           // only closing the inbox ends the protocol thread
         }
       }

@@ -65,7 +65,7 @@ final class SelfCheckScheduler {
     if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
       try {
         timer.accept(delay, this::run);
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         scheduled.set(false); // the next call tries again
       }
     }

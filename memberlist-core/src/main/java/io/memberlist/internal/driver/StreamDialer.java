@@ -34,13 +34,13 @@ final class StreamDialer {
       if (!permits.tryAcquire(deadline - runtime.nanoTime(), TimeUnit.NANOSECONDS)) {
         throw new SocketTimeoutException("too many outgoing streams are open");
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new SocketTimeoutException("the node is shut down");
     }
     try {
       var remaining = Duration.ofNanos(deadline - runtime.nanoTime());
-      if (remaining.isNegative() || remaining.isZero()) {
+      if (!remaining.isPositive()) {
         throw new SocketTimeoutException("no time is left to connect");
       }
       return connectAndRun(to, remaining, exchange);

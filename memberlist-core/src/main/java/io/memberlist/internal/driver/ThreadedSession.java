@@ -269,7 +269,7 @@ final class ThreadedSession implements Session {
               protocol.moveTo(address, meta, () -> runner.completeAfterPublish(done), now));
       try {
         Futures.await(leftOldAddress, ADDRESS_CHANGE_TIMEOUT.toNanos(), "a change of the address");
-      } catch (TimeoutException e) {
+      } catch (TimeoutException _) {
         logs.state().log(Level.DEBUG, "Some members may not know of the address change yet");
       } finally {
         runner.submit((protocol, now) -> protocol.finishMove(meta, now));

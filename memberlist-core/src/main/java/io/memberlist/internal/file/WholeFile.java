@@ -92,7 +92,7 @@ public final class WholeFile {
     Path staging;
     try {
       staging = Files.createTempDirectory(target.getParent(), ".memberlist");
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
     var copy = staging.resolve("copy");
@@ -127,7 +127,7 @@ public final class WholeFile {
         view.setPermissions(wanted.permissions());
       }
       return Files.isRegularFile(copy);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -150,7 +150,7 @@ public final class WholeFile {
   private static boolean rename(Path replacement, Path target) {
     try {
       Files.move(replacement, target, ATOMIC_MOVE);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
     syncFolder(target.getParent());
@@ -164,7 +164,7 @@ public final class WholeFile {
     }
     try (var channel = FileChannel.open(folder, READ)) {
       channel.force(true);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Windows cannot open a folder. The file is complete in any case.
     }
   }

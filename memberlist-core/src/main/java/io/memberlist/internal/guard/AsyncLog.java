@@ -61,16 +61,16 @@ public final class AsyncLog {
       if (!slow) {
         written.get(MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS);
       }
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       slow = true;
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       DROPPED.incrementAndGet();
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       // The caller must go on. It must not write the line itself, because the appender may block.
       DROPPED_IN_SHORTAGE.incrementAndGet();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-    } catch (ExecutionException e) {
+    } catch (ExecutionException _) {
       // a failure of the log itself cannot be logged
     }
   }
@@ -113,7 +113,7 @@ public final class AsyncLog {
         var unused = WRITER.submit(AsyncLog::logShortage);
       }
       return true;
-    } catch (RejectedExecutionException | OutOfMemoryError e) {
+    } catch (RejectedExecutionException | OutOfMemoryError _) {
       return false;
     }
   }

@@ -50,7 +50,7 @@ public final class RateLimitedLog {
       try {
         var unused = NOPLogger.NOP_LOGGER.atDebug();
         return true;
-      } catch (NoSuchMethodError e) {
+      } catch (NoSuchMethodError _) {
         return false;
       }
     }

@@ -37,7 +37,7 @@ public final class HostName {
   private static String read(Path kernel) {
     try {
       return Files.readString(kernel).strip();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "";
     }
   }
@@ -56,9 +56,9 @@ public final class HostName {
         }
         var answer = new String(process.getInputStream().readAllBytes(), Charset.defaultCharset());
         return process.exitValue() == 0 ? answer.strip() : "";
-      } catch (IOException e) {
+      } catch (IOException _) {
         return "";
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         return "";
       }

@@ -38,7 +38,7 @@ final class HostsFile {
         }
       }
       return addresses;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return List.of();
     }
   }

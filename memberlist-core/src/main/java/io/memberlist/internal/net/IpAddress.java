@@ -85,7 +85,7 @@ public final class IpAddress {
     }
     try {
       return InetAddress.ofLiteral(text).getAddress();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return null;
     }
   }

@@ -44,9 +44,9 @@ final class JdkDnsClient implements DnsClient {
       } finally {
         context.close();
       }
-    } catch (NameNotFoundException e) {
+    } catch (NameNotFoundException _) {
       return List.of();
-    } catch (ServiceUnavailableException e) {
+    } catch (ServiceUnavailableException _) {
       throw new ErrorResponseException("SERVFAIL");
     } catch (OperationNotSupportedException e) {
       // The JDK has one exception for both codes, and its texts are not translated.

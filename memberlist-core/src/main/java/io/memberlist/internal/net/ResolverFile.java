@@ -66,8 +66,8 @@ record ResolverFile(
     for (var line : all) {
       var words = List.of(line.replaceFirst("[#;].*", "").trim().split("\\s+", -1));
       var values = words.subList(1, words.size());
-      switch (values.isEmpty() ? "" : words.get(0)) {
-        case "nameserver" -> server(values.get(0)).ifPresent(servers::add);
+      switch (values.isEmpty() ? "" : words.getFirst()) {
+        case "nameserver" -> server(values.getFirst()).ifPresent(servers::add);
         case "search", "domain" -> search = values;
         case "options" -> options.addAll(values);
         default -> {}
@@ -111,7 +111,7 @@ record ResolverFile(
       var withPort = Seed.parse(text, PORT);
       return Optional.ofNullable(IpAddress.parse(withPort.host()))
           .map(bytes -> IpAddress.socketAddress(bytes, withPort.port()));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty(); // a malformed address, or an interface that does not exist
     }
   }

@@ -49,7 +49,7 @@ public record Seed(@Nullable String nodeName, String host, int port, boolean ser
       return ip == null
           ? host.equalsIgnoreCase("localhost")
           : IpAddress.inetAddress(ip).isLoopbackAddress();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return false;
     }
   }

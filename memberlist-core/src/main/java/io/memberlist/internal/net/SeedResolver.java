@@ -30,7 +30,7 @@ public final class SeedResolver {
   public static boolean needsLookup(String entry) {
     try {
       return !IpAddress.isLiteral(Seed.parse(entry, 1).host());
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return false;
     }
   }
@@ -39,7 +39,7 @@ public final class SeedResolver {
   public static boolean withoutPort(String entry) {
     try {
       return Seed.parse(entry, 1).port() != Seed.parse(entry, 2).port();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return false;
     }
   }

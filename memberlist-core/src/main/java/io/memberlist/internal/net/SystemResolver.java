@@ -108,7 +108,7 @@ public final class SystemResolver implements Resolver {
     }
     var file = systemFile();
     // The system would wait for a silent first server again for every target of an SRV record.
-    return nameServers().wasSilent(file.servers().get(0))
+    return nameServers().wasSilent(file.servers().getFirst())
         ? askNameServersFirst(file, host)
         : askSystemFirst(file, host);
   }
@@ -160,7 +160,7 @@ public final class SystemResolver implements Resolver {
     if (!respelled.equals(host)) {
       try {
         return askSystemAsWritten(respelled);
-      } catch (UnknownHostException e) {
+      } catch (UnknownHostException _) {
         log.debug("Asking for {} as it is written, since {} is unknown", host, respelled);
       }
     }
@@ -239,7 +239,7 @@ public final class SystemResolver implements Resolver {
   private ResolverFile systemFile() {
     try {
       return ResolverFile.read(platform.resolverFile());
-    } catch (IOException e) {
+    } catch (IOException _) {
       return ResolverFile.ABSENT;
     }
   }
@@ -248,7 +248,7 @@ public final class SystemResolver implements Resolver {
   private static String ascii(String name) {
     try {
       return IDN.toASCII(name);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return name;
     }
   }

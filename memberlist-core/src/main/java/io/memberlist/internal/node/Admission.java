@@ -42,7 +42,7 @@ final class Admission {
             .filter(member -> localNode.hooks.addressAllowed(member.address()))
             .toList();
     if (allowed.isEmpty() && !members.isEmpty()) {
-      var text = "the address " + members.get(0).address() + " is outside the allowed networks";
+      var text = "the address " + members.getFirst().address() + " is outside the allowed networks";
       var answer = text + " (cidrs-allowed) of the node that was asked";
       return CompletableFuture.completedFuture(
           Optional.of(new Denial(answer, text + " (cidrs-allowed)")));

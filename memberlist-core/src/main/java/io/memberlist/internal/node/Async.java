@@ -66,7 +66,7 @@ final class Async {
   static long saturatedNanos(Duration duration) {
     try {
       return duration.toNanos();
-    } catch (ArithmeticException e) {
+    } catch (ArithmeticException _) {
       return Long.MAX_VALUE;
     }
   }

@@ -270,7 +270,7 @@ public final class Joiner {
         () -> {
           try {
             seeds.resolve(seed);
-          } catch (UnknownHostException e) {
+          } catch (UnknownHostException _) {
             var text =
                 "The seed %s is still an unknown host, %s after the join; is it spelt right?";
             runtime.logs().pushPull().log(Level.WARN, text.formatted(seed, LogText.of(START_TIME)));

@@ -66,7 +66,7 @@ final class LargeStreams {
           }
         }
         permitted = true;
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         throw new InterruptedIOException();
       }

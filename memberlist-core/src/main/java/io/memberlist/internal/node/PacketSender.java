@@ -39,7 +39,7 @@ final class PacketSender {
     try {
       int length = encode(encoder, messages, crc, kind);
       runtime.send(encoder.buffer(), length, to);
-      measurements.packetSent(kind, messages.get(0), to, length);
+      measurements.packetSent(kind, messages.getFirst(), to, length);
     } finally {
       encoders.release(encoder);
     }
@@ -64,7 +64,7 @@ final class PacketSender {
   private int encode(PacketEncoder encoder, List<byte[]> messages, boolean crc, Metric kind) {
     // A channel sizes its frames to fit as they are, so compression would only delay them.
     boolean frame =
-        kind == Metric.MESSAGES_SENT_APPLICATION && messages.get(0)[0] != MessageType.USER;
+        kind == Metric.MESSAGES_SENT_APPLICATION && messages.getFirst()[0] != MessageType.USER;
     int length = encoder.encode(messages, crc, !frame);
     measurements.count(Metric.UDP_SENT, length - encoder.labelLength());
     measurements.count(kind);

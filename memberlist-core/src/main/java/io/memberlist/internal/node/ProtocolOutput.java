@@ -130,7 +130,7 @@ final class ProtocolOutput implements Output {
     var task = new StreamTask(streamId, operation, onFailure);
     try {
       runtime.execute(task);
-    } catch (RejectedExecutionException | OutOfMemoryError e) {
+    } catch (RejectedExecutionException | OutOfMemoryError _) {
       runner.afterPublish(
           task); // reports the failure once the protocol's current call has returned
     }

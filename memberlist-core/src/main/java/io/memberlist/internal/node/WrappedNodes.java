@@ -34,7 +34,7 @@ public final class WrappedNodes {
     Statistics statistics;
     try {
       statistics = wrapper.statistics();
-    } catch (RuntimeException mockOrFake) {
+    } catch (RuntimeException _) {
       return wrapper;
     }
     WeakReference<Memberlist> reference;

@@ -56,7 +56,7 @@ public final class PeriodicTask {
     catchingUp = true;
     unblockedAt = now;
     while (!deferredSteps.isEmpty()) {
-      deferredSteps.remove(0).fire(now);
+      deferredSteps.removeFirst().fire(now);
     }
     catchingUp = false;
   }

@@ -41,7 +41,7 @@ public final class TagCodec {
     try {
       read(meta);
       return true;
-    } catch (MalformedMessageException notTags) {
+    } catch (MalformedMessageException _) {
       return false;
     }
   }

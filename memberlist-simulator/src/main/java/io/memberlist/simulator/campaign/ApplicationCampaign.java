@@ -161,6 +161,6 @@ public final class ApplicationCampaign {
   /** The plain protocol does not heal a long partition, so an operator rejoins the nodes. */
   private void joinAgain() {
     var running = cluster.running();
-    running.stream().skip(1).forEach(node -> node.join(running.get(0)));
+    running.stream().skip(1).forEach(node -> node.join(running.getFirst()));
   }
 }

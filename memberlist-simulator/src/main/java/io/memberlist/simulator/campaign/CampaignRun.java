@@ -168,7 +168,7 @@ public final class CampaignRun {
   private void joinAgain() {
     var running = cluster.running();
     for (var node : running.subList(Math.min(1, running.size()), running.size())) {
-      node.joinUntilReached(running.get(0));
+      node.joinUntilReached(running.getFirst());
     }
   }
 

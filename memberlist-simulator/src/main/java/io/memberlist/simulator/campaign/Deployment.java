@@ -100,7 +100,7 @@ public final class Deployment {
       if (!instance.exited()) {
         instance.memberlist().leave(LEAVE_TIMEOUT);
       }
-    } catch (OperationTimeoutException e) {
+    } catch (OperationTimeoutException _) {
       // An application shuts down whether or not the others have heard its goodbye.
     } catch (IllegalStateException e) {
       if (!instance.exited()) {

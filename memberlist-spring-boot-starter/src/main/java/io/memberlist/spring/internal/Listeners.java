@@ -36,7 +36,7 @@ public final class Listeners {
         }
       }
       return false;
-    } catch (ConcurrentModificationException e) {
+    } catch (ConcurrentModificationException _) {
       return true; // another thread is adding a listener, and Spring offers no lock for that set
     }
   }

@@ -53,7 +53,7 @@ final class OnSwitchCondition extends SpringBootCondition {
   static boolean isOn(Environment environment, String name, boolean byDefault) {
     try {
       return environment.getProperty(name, Boolean.class, byDefault);
-    } catch (ConversionException e) {
+    } catch (ConversionException _) {
       var value = Objects.requireNonNull(environment.getProperty(name));
       throw new InvalidMemberlistPropertyException(
           List.of(new Violation(name, value, "must be true or false")));

@@ -31,7 +31,7 @@ public final class PropertyViolations {
 
   /** Checks that the duration is positive. */
   public PropertyViolations positive(String name, Duration value) {
-    return value.isZero() || value.isNegative()
+    return !value.isPositive()
         ? refuse(name, Durations.format(value), "must be greater than 0")
         : this;
   }

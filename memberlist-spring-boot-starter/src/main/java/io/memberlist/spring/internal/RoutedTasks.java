@@ -35,7 +35,7 @@ public final class RoutedTasks {
       var type = ClassUtils.forName(text.substring(0, Math.max(0, dot)), null);
       var method = ReflectionUtils.findMethod(type, text.substring(dot + 1));
       return method == null ? null : new ScheduledMethodRunnable(task, method);
-    } catch (ClassNotFoundException | LinkageError e) {
+    } catch (ClassNotFoundException | LinkageError _) {
       return null; // For example, the task is a plain Runnable, not a @Scheduled method.
     }
   }

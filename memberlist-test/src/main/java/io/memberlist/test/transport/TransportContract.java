@@ -233,7 +233,7 @@ public abstract class TransportContract {
   private static void trySending(Peer from, Peer to) {
     try {
       from.send("perhaps", to);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return;
     }
   }

@@ -79,7 +79,7 @@ final class Agreement {
     var group = new TreeSet<String>();
     var todo = new ArrayList<>(List.of(left.keySet().iterator().next()));
     while (!todo.isEmpty()) {
-      var view = left.remove(todo.remove(todo.size() - 1));
+      var view = left.remove(todo.removeLast());
       if (view != null) {
         group.add(view.name());
         left.values().stream()

@@ -180,7 +180,7 @@ class DemoController {
   private static Duration duration(@Nullable String text, String otherwise) {
     try {
       return DurationStyle.detectAndParse(text == null ? otherwise : text);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new RefusedException(
           HttpStatus.BAD_REQUEST,
           "\"" + text + "\" is not a valid duration; use a value like 500ms or 3s");

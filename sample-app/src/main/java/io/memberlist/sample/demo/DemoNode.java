@@ -194,7 +194,7 @@ final class DemoNode {
     delegate.tags(wanted);
     try {
       memberlist.updateNode(UPDATE);
-    } catch (OperationTimeoutException e) {
+    } catch (OperationTimeoutException _) {
       log.info("The tags of {} have not spread yet", name());
     } catch (NodeMetadataException e) {
       delegate.tags(before);

@@ -208,7 +208,7 @@ final class DemoNodes implements SmartLifecycle {
 
   private static Keyring copy(Keyring ring) {
     var keys = ring.keys();
-    return keys.isEmpty() ? Keyring.empty() : Keyring.of(keys, keys.get(0));
+    return keys.isEmpty() ? Keyring.empty() : Keyring.of(keys, keys.getFirst());
   }
 
   /** Makes the running demo nodes leave in parallel, and waits for them. */
@@ -225,7 +225,7 @@ final class DemoNodes implements SmartLifecycle {
       for (var thread : leaving) {
         thread.join();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     nodes.clear();

@@ -134,7 +134,7 @@ final class DemoTransport implements Transport {
   private static void sleep(Duration time) throws IOException {
     try {
       Thread.sleep(time.toMillis());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("Interrupted while connecting");
     }

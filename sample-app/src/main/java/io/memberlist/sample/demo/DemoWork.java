@@ -83,10 +83,10 @@ final class DemoWork implements SmartLifecycle {
     if (runners.size() > 1) {
       recorders.note("job", null, "Both sides run the job: " + String.join(" and ", runners));
     } else if (told.containsAll(runners)) {
-      recorders.note("job", runners.get(0), "is again the only one that runs the job");
+      recorders.note("job", runners.getFirst(), "is again the only one that runs the job");
     } else if (!told.isEmpty()) {
       recorders.note(
-          "job", runners.get(0), "runs the job now, after " + String.join(" and ", told));
+          "job", runners.getFirst(), "runs the job now, after " + String.join(" and ", told));
     }
     told = runners;
   }

@@ -132,7 +132,7 @@ public final class EvictionSender {
       last = id;
       lastSentAt = channel.nanoTime();
       return true;
-    } catch (IllegalStateException stoppedMeanwhile) {
+    } catch (IllegalStateException _) {
       return false;
     }
   }

@@ -41,7 +41,7 @@ public final class HandOff {
   public static void orRunHere(Executor executor, Runnable task) {
     try {
       to(executor, task);
-    } catch (NoThreadException e) {
+    } catch (NoThreadException _) {
       task.run();
     }
   }

@@ -131,9 +131,9 @@ public final class Call {
     try {
       var step = new Step(kind, tickets, fingerprint, key);
       return requests.ask(tickets.keySet(), Step.TYPE, step, timeout);
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       return refused("is stopping; call another one");
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       return refused("is making too many calls; make one at a time");
     }
   }

@@ -65,7 +65,7 @@ public final class KeyHolder {
     this.store = store;
     ring = node.keyring().orElseGet(Keyring::empty);
     configured = fingerprints(ring);
-    primary = configured.isEmpty() ? "" : configured.get(0);
+    primary = configured.isEmpty() ? "" : configured.getFirst();
     newcomers = new Newcomers(ring, store);
     ring.handOver(newcomers);
   }
@@ -123,12 +123,12 @@ public final class KeyHolder {
       newcomers.took(step);
       expected = ring.snapshot();
       var keys = fingerprints(ring);
-      if (!primary.equals(keys.get(0))) {
-        primary = keys.get(0);
+      if (!primary.equals(keys.getFirst())) {
+        primary = keys.getFirst();
         drainedAt = channel.nanoTime() + DRAIN_TIME.toNanos();
       }
       boolean outdated =
-          store == null && !(configured.contains(primary) && keys.contains(configured.get(0)));
+          store == null && !(configured.contains(primary) && keys.contains(configured.getFirst()));
       return new Report(
           "",
           ticket,
@@ -164,7 +164,7 @@ public final class KeyHolder {
               caller,
               keys -> {
                 keysAtClaim.forEach(keys::add);
-                keys.use(keysAtClaim.get(0));
+                keys.use(keysAtClaim.getFirst());
               });
     }
   }

@@ -237,7 +237,7 @@ final class Outbox {
           sent |= sendQuestion(lane);
         }
       }
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       // This node has stopped in the meantime, so the answers count as missing.
     }
   }

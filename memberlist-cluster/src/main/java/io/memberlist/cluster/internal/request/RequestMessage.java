@@ -89,7 +89,7 @@ sealed interface RequestMessage {
         case 3 -> new Failure(id, cause(in.get() & 0xff), text(in, in.remaining()));
         default -> null;
       };
-    } catch (BufferUnderflowException e) {
+    } catch (BufferUnderflowException _) {
       return null;
     }
   }

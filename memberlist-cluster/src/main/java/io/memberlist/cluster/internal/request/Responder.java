@@ -250,7 +250,7 @@ final class Responder {
     release(call);
     try {
       outbox.reply(call.asker, message.encode(), call.deadline);
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       // This node has stopped in the meantime. The requester will record the answer as missing.
     }
   }

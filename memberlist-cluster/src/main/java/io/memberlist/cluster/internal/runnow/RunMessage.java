@@ -49,7 +49,7 @@ record RunMessage(byte type, long id, String text, long started, long durationNa
     try {
       return Optional.of(
           new RunMessage(in.readByte(), in.readLong(), in.readUTF(), in.readLong(), in.readLong()));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

@@ -12,7 +12,7 @@ public final class Channels {
   public static void sendIfRunning(Channel channel, Collection<String> members, byte[] message) {
     try {
       channel.send(members, message);
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       // Drop the message. Checking isRunning() first would be racy, because another thread can stop
       // the node at any moment.
     }

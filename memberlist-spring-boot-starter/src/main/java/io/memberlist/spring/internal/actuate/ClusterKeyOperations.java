@@ -52,7 +52,7 @@ final class ClusterKeyOperations {
     try {
       var keys = await(rotation().remove(fingerprint));
       return describe(keys, keys.changed() ? null : NOT_HELD);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw EndpointException.badRequest(
           "The path must end with a fingerprint of 16 hexadecimal digits.", "fingerprint");
     }
@@ -104,10 +104,10 @@ final class ClusterKeyOperations {
             EndpointException.CONFLICT, new Obstacles(error, refusal.members()), error);
       }
       throw new IllegalStateException("the change of keys has failed", e);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw unfinished();
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw unfinished();
     }
   }

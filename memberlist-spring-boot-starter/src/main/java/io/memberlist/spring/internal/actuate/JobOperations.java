@@ -54,9 +54,9 @@ final class JobOperations {
       if (run.exceptionType() != null) {
         result.put("exceptionType", run.exceptionType());
       }
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       return result; // The job keeps running; the "instances" section will show its result.
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RunNowException refusal) {

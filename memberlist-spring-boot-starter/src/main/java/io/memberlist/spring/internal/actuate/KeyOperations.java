@@ -61,7 +61,7 @@ final class KeyOperations {
     var key = find(ring, fingerprint);
     try {
       ring.remove(key);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw EndpointException.conflict(
           "The primary key cannot be removed; make another key primary first.");
     }

@@ -180,7 +180,7 @@ public record MemberDescriptor(
     try {
       var text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
       return text.codePoints().noneMatch(Character::isISOControl) ? text : null;
-    } catch (CharacterCodingException e) {
+    } catch (CharacterCodingException _) {
       return null;
     }
   }

@@ -118,7 +118,7 @@ final class NodeOperations {
     lifecycle.ifUnique(MemberlistLifecycle::cancelJoin);
     try {
       memberlist.leave(limit);
-    } catch (OperationTimeoutException e) {
+    } catch (OperationTimeoutException _) {
       // the node has left, even if the news has not spread yet
     }
     return new Left(true);
@@ -161,7 +161,7 @@ final class NodeOperations {
     requireStarted();
     try {
       return memberlist.forget(name);
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       requireStarted();
       throw EndpointException.conflict("Member '" + name + "' is alive or suspect.");
     }
@@ -243,7 +243,7 @@ final class NodeOperations {
     if (requested == null) {
       return DEFAULT_TIMEOUT;
     }
-    if (requested.isZero() || requested.isNegative()) {
+    if (!requested.isPositive()) {
       throw EndpointException.badRequest("The time limit must be greater than 0.", "timeout");
     }
     return requested.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : requested;

@@ -66,10 +66,10 @@ final class OverviewOperations {
     } catch (RejectedExecutionException e) {
       throw EndpointException.of(
           EndpointException.UNAVAILABLE, String.valueOf(e.getMessage()), null);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw EndpointException.of(
           EndpointException.GATEWAY_TIMEOUT, "This instance's node does not respond.", null);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw EndpointException.of(EndpointException.UNAVAILABLE, "The wait was interrupted.", null);
     } catch (ExecutionException e) {

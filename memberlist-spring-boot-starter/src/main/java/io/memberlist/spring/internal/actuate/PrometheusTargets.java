@@ -78,7 +78,7 @@ final class PrometheusTargets {
       return number < 1 || number > MAX_PORT || !tags.containsKey(ServiceTags.APP)
           ? null
           : new URI("http", null, host, number, null, null, null).getHost() + ":" + number;
-    } catch (NumberFormatException | URISyntaxException e) {
+    } catch (NumberFormatException | URISyntaxException _) {
       return null;
     }
   }

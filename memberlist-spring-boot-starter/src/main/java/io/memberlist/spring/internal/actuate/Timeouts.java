@@ -19,7 +19,7 @@ final class Timeouts {
     try {
       // Convert to milliseconds now, so that an overflow is reported before the operation starts.
       return Duration.ofMillis(DurationStyle.detectAndParse(text.strip()).toMillis());
-    } catch (IllegalArgumentException | ArithmeticException e) {
+    } catch (IllegalArgumentException | ArithmeticException _) {
       throw EndpointException.badRequest(
           ("'%s' is not a valid timeout; expected a time such as 500ms, 30s or 1m. A bare number"
                   + " means milliseconds.")

@@ -109,7 +109,7 @@ final class OwnBeans {
               ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS);
           found.add(new Bean(name, type, List.of(methods), fieldsOf(type)));
         }
-      } catch (RuntimeException | LinkageError e) {
+      } catch (RuntimeException | LinkageError _) {
         // Skip a bean whose class refers to a missing class. Spring cannot inspect it either.
       }
     }

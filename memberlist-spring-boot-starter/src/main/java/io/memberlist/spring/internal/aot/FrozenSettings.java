@@ -90,7 +90,7 @@ public final class FrozenSettings {
           : String.join(
               ",",
               binder.bind(name, Bindable.listOf(String.class)).orElseGet(() -> List.of(fallback)));
-    } catch (BindException e) {
+    } catch (BindException _) {
       return environment.getProperty(name, fallback);
     }
   }

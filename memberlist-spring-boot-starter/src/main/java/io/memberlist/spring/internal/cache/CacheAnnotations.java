@@ -68,7 +68,7 @@ final class CacheAnnotations {
   /** Allocates as little as it can for the usual single cache, as it runs on every hit. */
   private static Collection<? extends Cache> loadingViews(Collection<? extends Cache> caches) {
     if (caches.size() == 1 && caches instanceof List<? extends Cache> list) {
-      var view = LoadingView.of(list.get(0));
+      var view = LoadingView.of(list.getFirst());
       return view instanceof LoadingView ? Collections.singletonList(view) : caches;
     }
     var views = new ArrayList<Cache>(caches.size());

@@ -69,7 +69,7 @@ final class CacheConstructor {
         }
       }
       return all;
-    } catch (NoSuchMethodException e) {
+    } catch (NoSuchMethodException _) {
       return List.of();
     }
   }
@@ -88,7 +88,7 @@ final class CacheConstructor {
         arguments[getters.size()] = BY_VALUE;
       }
       return constructor.newInstance(arguments);
-    } catch (ReflectiveOperationException e) {
+    } catch (ReflectiveOperationException _) {
       return null;
     }
   }

@@ -77,7 +77,7 @@ final class CacheManagers {
         if (beanName.equals(ALL) || beanName.equals(beanNames.get(manager))) {
           names.addAll(manager.getCacheNames());
         }
-      } catch (RuntimeException e) {
+      } catch (RuntimeException _) {
         // Skip this manager. Its failure is logged when cachesNamed asks it for a cache.
       }
     }

@@ -179,7 +179,7 @@ final class DataRegion implements Region {
               ? KeyText.of(ENTRY, List.of(named, id))
               : KeyText.of(TENANT_ENTRY, List.of(named, id, new KeyText("text", tenant)));
       return text.text().length() <= KeyCodec.LONGEST_TEXT ? text : null;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       return null; // The key cannot be rebuilt, as with a custom identifier type.
     }
   }

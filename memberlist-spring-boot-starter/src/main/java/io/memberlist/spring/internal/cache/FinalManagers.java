@@ -159,8 +159,8 @@ final class FinalManagers implements SmartInstantiationAwareBeanPostProcessor {
     if (chosen.size() != 1) {
       return NO_CANDIDATE;
     }
-    boolean existed = beans.containsSingleton(chosen.get(0));
-    var bean = beans.getBean(chosen.get(0));
+    boolean existed = beans.containsSingleton(chosen.getFirst());
+    var bean = beans.getBean(chosen.getFirst());
     if (bean instanceof Intercepted proxy) {
       return unwrap(proxy, type);
     }

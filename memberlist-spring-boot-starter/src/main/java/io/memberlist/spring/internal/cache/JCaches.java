@@ -69,7 +69,7 @@ final class JCaches {
           && ((Cache<Object, Object>) cache).getConfiguration(CompleteConfiguration.class)
               instanceof CompleteConfiguration<?, ?> settings
           && settings.isReadThrough();
-    } catch (IllegalArgumentException configuredNatively) {
+    } catch (IllegalArgumentException _) {
       return false;
     }
   }

@@ -88,7 +88,7 @@ final class KeyCodec {
       learn(key);
       var text = write(key, 0);
       return text.text().length() <= LONGEST_TEXT && key.equals(read(text)) ? text : null;
-    } catch (RuntimeException | Error e) {
+    } catch (RuntimeException | Error _) {
       return null;
     }
   }
@@ -153,7 +153,7 @@ final class KeyCodec {
   void learn(Object key) {
     try {
       learn(key, 0);
-    } catch (RuntimeException | Error e) {
+    } catch (RuntimeException | Error _) {
       // Such a key cannot be encoded either, so evicting it clears the cache on other members.
     }
   }

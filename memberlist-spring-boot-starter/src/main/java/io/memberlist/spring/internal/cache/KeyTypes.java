@@ -25,13 +25,13 @@ final class KeyTypes {
       throw new UnknownTypeException();
     }
     if (known.size() == 1) {
-      return known.get(0);
+      return known.getFirst();
     }
     var exact = known.stream().filter(type -> fullHash(type).equals(fullHash)).toList();
     if (exact.size() != 1) {
       throw new IllegalArgumentException("keys of one cache have the same class name: " + known);
     }
-    return exact.get(0);
+    return exact.getFirst();
   }
 
   static String fullHash(Class<?> type) {

@@ -42,7 +42,7 @@ record ProxyClass(Class<?> type, List<CacheConstructor> constructors, List<Field
     try {
       MethodHandles.lookup().unreflectSetter(field);
       return true;
-    } catch (IllegalAccessException e) {
+    } catch (IllegalAccessException _) {
       return false;
     }
   }

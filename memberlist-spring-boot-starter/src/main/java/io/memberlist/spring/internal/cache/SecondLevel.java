@@ -87,7 +87,7 @@ final class SecondLevel {
           var original = selector.resolveStrategy(RegionFactory.class, chosen);
           own.put(REGION_FACTORY, new SharedRegionFactory(original, caches, atOnce));
         }
-      } catch (StrategySelectionException e) {
+      } catch (StrategySelectionException _) {
         // Leave the settings alone. Hibernate will report the bad region factory, or else the
         // startup log lists the cache as not shared.
       }
@@ -102,7 +102,7 @@ final class SecondLevel {
       Class<?> product;
       try {
         product = bean.getObjectType();
-      } catch (RuntimeException notYetInitialized) {
+      } catch (RuntimeException _) {
         return null;
       }
       if (product == null || !EntityManagerFactory.class.isAssignableFrom(product)) {
@@ -135,7 +135,7 @@ final class SecondLevel {
             && JCaches.isLocal(
                 settings.get("hibernate.javax.cache.cache_manager"),
                 settings.get("hibernate.javax.cache.provider"));
-      } catch (StrategySelectionException withoutJCache) {
+      } catch (StrategySelectionException _) {
         return false;
       }
     }
@@ -163,7 +163,7 @@ final class SecondLevel {
     private static @Nullable SessionFactoryImplementor sessionFactoryOf(Object bean) {
       try {
         return ((EntityManagerFactory) bean).unwrap(SessionFactoryImplementor.class);
-      } catch (PersistenceException | IllegalStateException anotherProviderOrClosed) {
+      } catch (PersistenceException | IllegalStateException _) {
         return null;
       }
     }

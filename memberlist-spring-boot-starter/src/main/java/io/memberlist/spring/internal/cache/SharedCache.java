@@ -202,7 +202,7 @@ final class SharedCache {
     try {
       var keys = Stores.keys(store);
       return keys == null || keys.findAny().isPresent();
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       return true; // A disk tier may hold an entry that this version cannot read.
     }
   }
@@ -241,7 +241,7 @@ final class SharedCache {
     try {
       remove(text);
       return true;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       return false;
     }
   }
@@ -264,7 +264,7 @@ final class SharedCache {
       for (var text : texts) {
         try {
           remove(text);
-        } catch (KeyCodec.UnknownTypeException e) {
+        } catch (KeyCodec.UnknownTypeException _) {
           // No known local key has this type, so it is not cached if all keys are known.
           if (!listed) {
             throw new IllegalStateException("its key's class is unknown, and keys are not listed");

@@ -276,7 +276,7 @@ final class SharedCaches implements LocalCaches {
 
   @Override
   public List<String> resetBy(List<KeyText> scope) {
-    var names = managers.namesOf(scope.get(0).text());
+    var names = managers.namesOf(scope.getFirst().text());
     scope.subList(1, scope.size()).forEach(cleared -> names.remove(cleared.text()));
     return names.stream().filter(this::isShared).toList();
   }
@@ -329,7 +329,7 @@ final class SharedCaches implements LocalCaches {
     if (resolver instanceof AbstractCacheResolver managed) {
       try {
         add(managed.getCacheManager());
-      } catch (IllegalStateException e) {
+      } catch (IllegalStateException _) {
         // The resolver has no manager. Its caches are registered when it returns them.
       }
     }

@@ -56,7 +56,7 @@ final class Stores {
     for (var name : names) {
       try {
         types.add(ClassUtils.forName(name, Stores.class.getClassLoader()));
-      } catch (ClassNotFoundException | LinkageError absent) {
+      } catch (ClassNotFoundException | LinkageError _) {
         // The library is absent, so no cache can have this type.
       }
     }
@@ -105,7 +105,7 @@ final class Stores {
   private static Object storeOf(Cache cache) {
     try {
       return cache.getNativeCache();
-    } catch (UnsupportedOperationException e) {
+    } catch (UnsupportedOperationException _) {
       return cache;
     }
   }

@@ -31,7 +31,7 @@ final class BoundedBytes extends OutputStream {
       throw new TooLargeException(out.count);
     }
     if (out.chunks.size() == 1) {
-      return out.chunks.get(0);
+      return out.chunks.getFirst();
     }
     var all = ByteBuffer.allocate((int) out.count);
     out.chunks.forEach(all::put);

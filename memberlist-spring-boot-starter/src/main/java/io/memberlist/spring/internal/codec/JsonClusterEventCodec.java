@@ -73,7 +73,7 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
       return write(own(), value, type, maxBytes);
     } catch (TooLargeException e) {
       throw e;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // The application's mapper may lack a module, such as that for times in Jackson 2.
       return write(exact(), value, type, maxBytes);
     }
@@ -92,7 +92,7 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
     if (payload.common()) {
       try {
         return read(standard(), payload.body(), type);
-      } catch (RuntimeException e) {
+      } catch (RuntimeException _) {
         // The class of this application may need its mapper.
       }
     }
@@ -128,7 +128,7 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
     Object value;
     try {
       value = read(mapper, body, type);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       return null;
     }
     try {
@@ -139,7 +139,7 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
       var unknown = namesIn(body);
       unknown.removeAll(namesIn(again));
       return new Reading(value, unknown.size());
-    } catch (RuntimeException | StackOverflowError e) {
+    } catch (RuntimeException | StackOverflowError _) {
       return new Reading(value, Integer.MAX_VALUE); // A getter may need a field that is empty.
     }
   }

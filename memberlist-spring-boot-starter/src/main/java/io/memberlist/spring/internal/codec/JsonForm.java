@@ -97,7 +97,7 @@ final class JsonForm {
       return write(showing(), value, limit);
     } catch (TooLargeException e) {
       throw e;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       return null;
     }
   }
@@ -167,7 +167,7 @@ final class JsonForm {
   private static <T> @Nullable T attempt(Supplier<@Nullable T> step) {
     try {
       return step.get();
-    } catch (RuntimeException | StackOverflowError e) {
+    } catch (RuntimeException | StackOverflowError _) {
       return null;
     }
   }

@@ -38,7 +38,7 @@ final class Plainness {
       } else {
         visitMembers(type.toClass());
       }
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       plain = false; // A mapper cannot write the type, as writing will show.
     }
   }

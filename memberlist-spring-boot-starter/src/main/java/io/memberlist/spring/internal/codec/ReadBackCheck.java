@@ -62,7 +62,7 @@ final class ReadBackCheck {
     var differences = new Differences(sample);
     try {
       differences.find(value, copy);
-    } catch (Throwable e) {
+    } catch (Throwable _) {
       return; // A class that cannot be inspected may still serialize correctly.
     }
     if (!differences.certain.isEmpty()) {

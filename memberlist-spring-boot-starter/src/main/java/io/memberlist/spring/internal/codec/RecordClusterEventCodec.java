@@ -254,7 +254,7 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
       Number number = whole ? (Number) unpacker.unpackLong() : (Number) unpacker.unpackDouble();
       try {
         return NumberUtils.convertNumberToTargetClass(number, type.asSubclass(Number.class));
-      } catch (IllegalArgumentException quotesTheValue) {
+      } catch (IllegalArgumentException _) {
         throw new UnreadableException("a value is not a valid " + type.getSimpleName());
       }
     }

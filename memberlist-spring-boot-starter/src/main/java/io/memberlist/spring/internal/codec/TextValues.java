@@ -99,7 +99,7 @@ final class TextValues {
     }
     try {
       return parser.apply(text);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // The cause is left out, because it quotes the value, which must stay out of the log.
       throw new UnreadableException("a value is not a valid " + type.getSimpleName());
     }

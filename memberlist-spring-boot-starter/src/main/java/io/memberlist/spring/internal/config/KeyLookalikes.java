@@ -70,7 +70,7 @@ public final class KeyLookalikes {
   private static boolean isKey(String text) {
     try {
       return Keyring.parseKey(text).length > 0;
-    } catch (InvalidKeyException e) {
+    } catch (InvalidKeyException _) {
       return false;
     }
   }

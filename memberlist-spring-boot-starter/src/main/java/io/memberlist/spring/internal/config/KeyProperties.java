@@ -142,7 +142,7 @@ record KeyProperties(
    *     disable encryption
    */
   @Nullable Keyring keyring(@Nullable Keyring bean) {
-    var first = primary != null ? primary : others.isEmpty() ? null : others.get(0);
+    var first = primary != null ? primary : others.isEmpty() ? null : others.getFirst();
     if (first == null && bean == null && declaredProperty != null) {
       throw new InvalidMemberlistKeyException(
           declaredProperty, "it is set but empty. Remove it to disable encryption.");

@@ -81,10 +81,10 @@ public final class KeyringFile {
     try {
       var text = SettingText.decode(resource.getContentAsByteArray());
       entries = JsonParserFactory.getJsonParser().parseList(text);
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new InvalidMemberlistKeyException(
           PROPERTY, resource.getDescription() + " cannot be read" + whyUnreadable() + ".");
-    } catch (JsonParseException e) {
+    } catch (JsonParseException _) {
       // The cause is left out, because its message quotes the keys.
       throw noKeys();
     }
@@ -103,7 +103,7 @@ public final class KeyringFile {
       return Files.isDirectory(file)
           ? ": it is a folder"
           : ": the user " + System.getProperty("user.name") + " may not read it";
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "";
     }
   }

@@ -56,7 +56,7 @@ public record LocalPort(TransportFactory transports, BooleanSupplier noOtherSeed
     try {
       new DatagramSocket(new InetSocketAddress(IpAddress.inetAddress(ip), DEFAULT)).close();
       return false;
-    } catch (SocketException e) {
+    } catch (SocketException _) {
       return true;
     }
   }

@@ -36,7 +36,7 @@ public final class NodeNames {
   private static String hostName() {
     try {
       return Config.lan().build().name();
-    } catch (ConfigException e) {
+    } catch (ConfigException _) {
       return "";
     }
   }

@@ -62,7 +62,7 @@ public final class MemberlistServiceInstance implements ServiceInstance {
       return Optional.of(
           new MemberlistServiceInstance(
               node, UnaryOperator.identity(), serviceId, uri, metadata(tags)));
-    } catch (NumberFormatException | URISyntaxException e) {
+    } catch (NumberFormatException | URISyntaxException _) {
       return Optional.empty(); // a member with a malformed host or port cannot be called
     }
   }

@@ -56,7 +56,7 @@ final class OrderedRegistries implements ServiceInstanceListSupplier {
 
   private Mono<List<ServiceInstance>> choose() {
     int order = properties.getOrder();
-    if (others.isEmpty() || others.get(0).order >= order) {
+    if (others.isEmpty() || others.getFirst().order >= order) {
       var offered = members.offered();
       if (!offered.isEmpty()) {
         lastResort.notNeeded();

@@ -84,7 +84,7 @@ final class RefreshWarning
   private Map<String, String> bind() {
     try {
       return values(Binder.get(environment).bindOrCreate("memberlist", MemberlistProperties.class));
-    } catch (BindException e) {
+    } catch (BindException _) {
       return previous; // Spring Cloud reports the invalid value when it rebinds the properties.
     }
   }
@@ -106,7 +106,7 @@ final class RefreshWarning
             .map(Base64.getEncoder()::encodeToString)
             .toList();
     return switch (name) {
-      case "secretKey" -> !keys.isEmpty() && keys.get(0).equals(value);
+      case "secretKey" -> !keys.isEmpty() && keys.getFirst().equals(value);
       case "encryption.keys" -> keys.toString().equals(value);
       default ->
           Config.settings().contains(name)

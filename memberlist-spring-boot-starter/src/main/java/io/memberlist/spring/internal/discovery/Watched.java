@@ -66,7 +66,7 @@ final class Watched {
       long since = Long.parseLong(node.tags().getOrDefault(ServiceTags.SINCE, "0"));
       return !MemberlistServiceInstance.isUp(node)
           && Math.abs(System.currentTimeMillis() - since) < START.toMillis();
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return false;
     }
   }

@@ -43,7 +43,7 @@ final class Backpressure {
     if (!channel.isRunning()) {
       return false;
     }
-    boolean mayWait = !timeout.isZero() && !timeout.isNegative();
+    boolean mayWait = timeout.isPositive();
     var left = timeout;
     if (channel.backlog() > Math.min(ROOM_BYTES, node.config().channelBacklogBytes() / 8)) {
       long start = channel.nanoTime();

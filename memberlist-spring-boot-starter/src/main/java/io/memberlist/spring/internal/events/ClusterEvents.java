@@ -226,7 +226,7 @@ public final class ClusterEvents
     try {
       // Create these lazy beans while Spring still can: the first event may come during shutdown.
       var unused = List.of(parts.get().start().get(), types.get(), codecs.get());
-    } catch (BeansException e) {
+    } catch (BeansException _) {
       // If an event is published later, that call reports the failure.
     }
   }

@@ -75,7 +75,7 @@ final class EarlyEvents {
       for (; !waiting.isEmpty(); waiting.remove()) {
         waiting.element().send.run();
       }
-    } catch (IllegalStateException notRunning) {
+    } catch (IllegalStateException _) {
       losses.lost(
           Outcome.UNSENT,
           waiting.size(),

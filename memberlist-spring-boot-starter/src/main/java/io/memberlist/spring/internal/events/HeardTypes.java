@@ -93,7 +93,7 @@ public final class HeardTypes {
   private void look(ConfigurableListableBeanFactory beans, String name) {
     try {
       look(beans, name, BeanClasses.of(beans, name));
-    } catch (RuntimeException | LinkageError e) {
+    } catch (RuntimeException | LinkageError _) {
       // Skip a bean that cannot be inspected, for example because a library is missing.
     }
   }

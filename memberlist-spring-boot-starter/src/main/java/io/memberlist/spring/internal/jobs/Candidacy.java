@@ -173,7 +173,7 @@ final class Candidacy {
   private static void await(Future<?> end, Duration limit) {
     try {
       end.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
       log.debug("The application stops without waiting any longer for the coordinator", e);

@@ -38,7 +38,7 @@ final class Injections {
       return hasField(beans.getType(name, false))
           || (factory != null
               && List.of(factory.getParameterTypes()).contains(MemberlistCoordinator.class));
-    } catch (RuntimeException | LinkageError e) {
+    } catch (RuntimeException | LinkageError _) {
       return false; // A lazy bean may name a class that is absent.
     }
   }

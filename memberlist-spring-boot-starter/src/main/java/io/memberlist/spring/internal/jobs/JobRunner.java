@@ -376,9 +376,9 @@ final class JobRunner {
   private void submit(@Nullable Executor own, Runnable job) {
     try {
       HandOff.to(own != null ? own : scheduler(), job);
-    } catch (NoThreadException e) {
+    } catch (NoThreadException _) {
       runHere(job, "its scheduler was short of threads");
-    } catch (RejectedExecutionException stopping) {
+    } catch (RejectedExecutionException _) {
       // The scheduler has shut down, but the hand-over waits for this job, so run it here.
       runHere(job, "the application was stopping");
     }
@@ -400,7 +400,7 @@ final class JobRunner {
   private static Optional<Turn> await(CompletableFuture<Optional<Turn>> answer) {
     try {
       return answer.get(ANSWER_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
       JobGuard.log.debug("The coordinator has not answered yet, so the job may run later", e);

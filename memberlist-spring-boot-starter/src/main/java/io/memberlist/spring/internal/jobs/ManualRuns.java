@@ -103,7 +103,7 @@ final class ManualRuns implements SmartLifecycle {
   private void onNewThread(Runnable completion) {
     try {
       HandOff.to(newThread, completion);
-    } catch (NoThreadException e) {
+    } catch (NoThreadException _) {
       var unused =
           requests
               .pause()

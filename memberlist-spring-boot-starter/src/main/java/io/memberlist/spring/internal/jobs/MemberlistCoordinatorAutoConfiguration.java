@@ -68,7 +68,7 @@ public final class MemberlistCoordinatorAutoConfiguration {
       if (node != null && node.status() != Memberlist.Status.STOPPED) {
         return;
       }
-    } catch (BeansException e) {
+    } catch (BeansException _) {
       // The node's bean is still being created, which counts as starting, so add the tags.
     }
     tags.announce(ServiceTags.APP, ApplicationInstances.nameIn(environment));

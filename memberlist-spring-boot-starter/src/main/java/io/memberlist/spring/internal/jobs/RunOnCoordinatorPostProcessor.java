@@ -221,7 +221,7 @@ final class RunOnCoordinatorPostProcessor
           .getMetadataReader(type.getName())
           .getAnnotationMetadata()
           .hasAnnotatedMethods(RunOnCoordinator.class.getName());
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false; // A generated class has no file.
     }
   }

@@ -114,7 +114,7 @@ final class Schedule {
             method, Scheduled.class, Schedules.class)) {
       try {
         add(each, resolver);
-      } catch (RuntimeException e) {
+      } catch (RuntimeException _) {
         // Spring will reject the same annotation next, with an error that names the method.
         add("unreadable", Part.periodic(Period.NONE, null));
       }

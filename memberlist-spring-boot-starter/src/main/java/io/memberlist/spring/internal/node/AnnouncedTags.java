@@ -111,7 +111,7 @@ public final class AnnouncedTags {
       try {
         timers = timers != null ? timers : watched.channel("memberlist.tags", ChannelHandler.NONE);
         warning = timers.schedule(Duration.ofSeconds(30), this::warnOnce);
-      } catch (IllegalStateException | UnsupportedOperationException e) {
+      } catch (IllegalStateException | UnsupportedOperationException _) {
         watched = null; // Skip the warning: its timer needs a channel, which this node lacks.
       }
     }

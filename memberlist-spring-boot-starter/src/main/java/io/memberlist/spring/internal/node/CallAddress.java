@@ -66,7 +66,7 @@ final class CallAddress {
     try {
       var host = new URI("http", null, text, 1, null, null, null).getHost();
       return text.equals(host) || ("[" + text + "]").equals(host);
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       return false;
     }
   }
@@ -109,7 +109,7 @@ final class CallAddress {
       return isHost(text) && (text.contains(":") || IPV4.matcher(text).matches())
           ? InetAddress.ofLiteral(text)
           : null;
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return null;
     }
   }

@@ -83,7 +83,7 @@ final class EventQueue {
   void addChange(EventFactory event) {
     try {
       awaitAtMost(limit - 1, MAX_WAIT);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     add(event);

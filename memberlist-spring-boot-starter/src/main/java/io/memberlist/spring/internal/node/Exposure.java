@@ -105,7 +105,7 @@ final class Exposure
             .map(ip -> ip == null ? LOOPBACK : IpAddress.text(ip))
             .distinct()
             .toList();
-    return hosts.size() == 1 ? hosts.get(0) : LOOPBACK;
+    return hosts.size() == 1 ? hosts.getFirst() : LOOPBACK;
   }
 
   /** Checks the nodes and not the properties, because any bean may supply an address or a key. */

@@ -168,7 +168,7 @@ final class JoinTask implements JoinListener {
   /** Waits for the first join attempt at startup, and logs if no seed has answered in time. */
   void awaitFirstAttempt(Duration limit) {
     if (!attemptEndsWithin(limit)
-        && limit.compareTo(Duration.ZERO) > 0
+        && limit.isPositive()
         && !Thread.currentThread().isInterrupted()
         && memberlist.numMembers() <= 1) {
       log.info(
@@ -194,7 +194,7 @@ final class JoinTask implements JoinListener {
           return true;
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     return false;

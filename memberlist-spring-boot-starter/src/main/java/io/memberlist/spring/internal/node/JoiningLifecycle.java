@@ -291,7 +291,7 @@ class JoiningLifecycle extends MemberlistLifecycle implements BeanFactoryAware {
   private void awaitPropagation() {
     try {
       TimeUnit.NANOSECONDS.sleep(properties.getLeave().getPropagationDelay().toNanos());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

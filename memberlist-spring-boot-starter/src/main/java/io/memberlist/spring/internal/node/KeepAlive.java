@@ -85,7 +85,7 @@ final class KeepAlive implements AutoCloseable {
   private void awaitClose() {
     try {
       closed.await();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -269,7 +269,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
     }
     try {
       return queue.awaitFinished(limit);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return false;
     }
@@ -342,9 +342,9 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
             return;
           }
           deliver(next.get());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
           // Either a listener left the interrupt flag set, or drainAndStop() has set abandoned.
-        } catch (Throwable e) {
+        } catch (Throwable _) {
           // Even logging a listener's failure can throw if memory is short. Keep delivering.
         }
       }
@@ -367,7 +367,7 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
       }
       try {
         thread.join(DRAIN_TIMEOUT_MILLIS);
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
       if (thread.isAlive()) {

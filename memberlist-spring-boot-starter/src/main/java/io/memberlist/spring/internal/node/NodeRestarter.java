@@ -54,7 +54,7 @@ final class NodeRestarter {
           start.run();
         }
         return;
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         return;
       } catch (RuntimeException | Error e) {
@@ -66,7 +66,7 @@ final class NodeRestarter {
   private static void logFailure(Throwable failure) {
     try {
       log.warn("Could not restart the node: {}", failure.toString());
-    } catch (Error e) {
+    } catch (Error _) {
       LockSupport.parkNanos(SECOND_NANOS); // Too little memory even to log: pause before retrying.
     }
   }
@@ -84,7 +84,7 @@ final class NodeRestarter {
     }
     try {
       thread.join(CANCEL_TIMEOUT_MILLIS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -132,7 +132,7 @@ final class ReadinessGroup {
       while (!stopped && check()) {
         pause(interval.get().multipliedBy(failures > PROMPT_CHECKS ? SLOWDOWN : 1));
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

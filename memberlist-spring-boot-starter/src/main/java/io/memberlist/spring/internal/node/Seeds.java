@@ -155,7 +155,7 @@ public final class Seeds {
       var name = member.substring(0, member.lastIndexOf('/') + 1);
       var host = loopback.contains(":") ? "[" + loopback + "]" : loopback;
       return name + host + (seed.port() == 0 ? "" : ":" + seed.port());
-    } catch (IllegalArgumentException malformed) {
+    } catch (IllegalArgumentException _) {
       return member;
     }
   }

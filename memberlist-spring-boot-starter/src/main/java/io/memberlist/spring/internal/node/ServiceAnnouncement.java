@@ -217,7 +217,7 @@ public final class ServiceAnnouncement
     try {
       var node = memberlist.getIfUnique();
       return node == null || node.status() == Memberlist.Status.STOPPED;
-    } catch (BeansException e) {
+    } catch (BeansException _) {
       return true; // The node's bean is still being created, which counts as starting.
     }
   }
@@ -227,7 +227,7 @@ public final class ServiceAnnouncement
     try {
       var node = memberlist.getIfUnique();
       return node != null && node.status() == Memberlist.Status.RUNNING ? node.localNode() : null;
-    } catch (BeansException | IllegalStateException e) {
+    } catch (BeansException | IllegalStateException _) {
       return null; // The node's bean is being created, or the node has just stopped.
     }
   }
@@ -333,7 +333,7 @@ public final class ServiceAnnouncement
   private static @Nullable NodeMetadataException tryBroadcast(Memberlist node) {
     try {
       node.updateNode(NO_WAIT);
-    } catch (OperationTimeoutException e) {
+    } catch (OperationTimeoutException _) {
       log.debug("Announced this application's tags");
     } catch (NodeMetadataException e) {
       return e;

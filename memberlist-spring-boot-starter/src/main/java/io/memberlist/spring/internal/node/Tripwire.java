@@ -102,7 +102,7 @@ final class Tripwire implements AutoCloseable {
         for (var key : ready) {
           refuse((ServerSocketChannel) key.channel());
         }
-      } catch (ClosedSelectorException | ClosedChannelException closed) {
+      } catch (ClosedSelectorException | ClosedChannelException _) {
         return;
       } catch (IOException e) {
         log.debug("Could not accept a connection: {}", e.toString());

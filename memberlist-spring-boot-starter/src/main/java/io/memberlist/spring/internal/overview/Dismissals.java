@@ -73,7 +73,7 @@ final class Dismissals implements ChannelHandler {
   private boolean forget(String member) {
     try {
       return node.forget(member);
-    } catch (IllegalStateException aliveOrStopped) {
+    } catch (IllegalStateException _) {
       return false;
     }
   }

@@ -39,7 +39,7 @@ final class LocalReport {
 
   private static final Comparator<CacheStatus> LATEST_CLEAR_FIRST =
       Comparator.comparing(
-          cache -> cache.clears().isEmpty() ? Instant.MIN : cache.clears().get(0).time(),
+          cache -> cache.clears().isEmpty() ? Instant.MIN : cache.clears().getFirst().time(),
           Comparator.reverseOrder());
 
   private final Memberlist node;

@@ -62,7 +62,7 @@ final class MergedJobs {
             ? Optional.<JobStatus>empty()
             : accounts.stream().filter(job -> job.waitingSince() != null).findFirst();
     return new JobStatus(
-        accounts.get(0).name(),
+        accounts.getFirst().name(),
         all(accounts, JobStatus::schedule).findFirst().orElse(null),
         all(accounts, JobStatus::instance).findFirst().orElse(null),
         latest(

@@ -201,7 +201,7 @@ final class MergedReports {
     }
     var owners = first.getValue().owners();
     return fields
-        .and("owner", owners.get(0).instance())
+        .and("owner", owners.getFirst().instance())
         .and("shards", owners.stream().skip(1).map(MergedReports::shard).toList())
         .and("accordingTo", first.getKey())
         .toMap();

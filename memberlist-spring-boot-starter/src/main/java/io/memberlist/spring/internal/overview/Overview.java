@@ -76,7 +76,7 @@ public final class Overview
   private @Nullable ReportChannel openChannel() {
     try {
       return ReportChannel.open(node, new ThisInstance());
-    } catch (UnsupportedOperationException | IllegalStateException e) {
+    } catch (UnsupportedOperationException | IllegalStateException _) {
       // A custom Memberlist may not support channels, or another application context may have
       // opened this channel already.
       return null;

@@ -136,7 +136,7 @@ final class Problems {
         "%s not started%s %s after %s due%s"
             .formatted(
                 names.size() == 1
-                    ? "Job " + names.get(0) + " has"
+                    ? "Job " + names.getFirst() + " has"
                     : "Jobs " + some(names) + " have",
                 wait.instance() == null ? "" : " on " + wait.instance(),
                 longest.toMinutes() < 2 ? longest.toSeconds() + " s" : longest.toMinutes() + " min",
@@ -162,7 +162,7 @@ final class Problems {
     } else if (reply.report() != null) {
       for (var cause : byCause(troubles(who, reply.report()))) {
         var text = cause.stream().map(Trouble::text).collect(joining(". "));
-        add(cause.get(0).code(), instance, text);
+        add(cause.getFirst().code(), instance, text);
       }
     }
   }

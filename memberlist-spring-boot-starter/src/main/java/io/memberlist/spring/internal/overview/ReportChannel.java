@@ -99,7 +99,7 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
       var timer = channel.schedule(TIMEOUT, () -> end(question));
       var unused = question.result().whenComplete((replies, e) -> timer.cancel());
       channel.send(members, message(QUESTION, id, key.getBytes(UTF_8)));
-    } catch (IllegalStateException stopped) {
+    } catch (IllegalStateException _) {
       end(question);
     }
     return question.result();
@@ -137,7 +137,7 @@ final class ReportChannel implements ChannelHandler, NodeWatcher {
     var report = local.answer(key);
     try {
       channel.send(asker, message(REPORT, id, report));
-    } catch (IllegalStateException stopped) {
+    } catch (IllegalStateException _) {
       // The node has stopped, so the requester will show this instance as silent.
     }
   }

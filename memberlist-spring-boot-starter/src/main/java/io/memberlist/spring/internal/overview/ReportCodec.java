@@ -88,7 +88,7 @@ final class ReportCodec {
       }
       return new InstanceReport(
           version, library, events, problems, jobs, caches, settings, owners, truncated);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return null;
     }
   }

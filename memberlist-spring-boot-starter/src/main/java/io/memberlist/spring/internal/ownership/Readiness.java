@@ -132,7 +132,7 @@ final class Readiness implements SmartApplicationListener, OwnListener, NodeWatc
       try {
         ownership.setReady(ready);
         declared = ready;
-      } catch (IllegalStateException e) {
+      } catch (IllegalStateException _) {
         // The node has just stopped. Readiness is declared again after its next start.
       }
     }

@@ -62,7 +62,7 @@ public final class RelayChannel implements AutoCloseable {
       audience.send(message);
     } catch (IllegalArgumentException e) {
       losses.add(Reason.TOO_LARGE, subject + " stays on this instance: " + e.getMessage());
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       losses.add(Reason.UNSENT, subject + " stays on this instance, whose node is not running");
     }
   }

@@ -44,7 +44,7 @@ final class HandlerSearch {
     try {
       return AutoProxyUtils.determineTargetClass(
           beans, beans.containsBeanDefinition(scoped) ? scoped : name);
-    } catch (RuntimeException | LinkageError e) {
+    } catch (RuntimeException | LinkageError _) {
       return null; // a lazy bean may name a class that is absent
     }
   }
@@ -59,7 +59,7 @@ final class HandlerSearch {
           return true;
         }
       }
-    } catch (LinkageError e) {
+    } catch (LinkageError _) {
       return false; // a library's bean may name an optional class that is absent
     }
     for (var each : type.getInterfaces()) {

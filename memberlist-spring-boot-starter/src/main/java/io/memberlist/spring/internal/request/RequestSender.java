@@ -37,7 +37,7 @@ final class RequestSender extends ClusterRequests {
 
   @Override
   public <A> CompletableFuture<Answer<A>> ask(Node member, Question<A> request) {
-    return ask(List.of(member.name()), request).thenApply(answers -> answers.all().get(0));
+    return ask(List.of(member.name()), request).thenApply(answers -> answers.all().getFirst());
   }
 
   @Override

@@ -220,10 +220,10 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
     try {
       work.get(patience.toNanos(), TimeUnit.NANOSECONDS);
       return true;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return false;
-    } catch (ExecutionException | TimeoutException e) {
+    } catch (ExecutionException | TimeoutException _) {
       return false;
     }
   }

@@ -57,7 +57,7 @@ final class MemberlistDockerComposeConnectionDetailsFactory
         takeFreePort(service, source.getEnvironment());
       }
       return new Details(service, published);
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       log.warn(
           "Docker Compose service {} is not used as a seed because it does not publish its port"
               + " {}: add \"{}:{}\" and \"{}:{}/udp\" to its 'ports'",

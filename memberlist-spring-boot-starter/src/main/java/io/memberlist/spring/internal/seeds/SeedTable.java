@@ -213,7 +213,7 @@ final class SeedTable {
     } catch (SQLException notCreated) {
       try {
         return now(connection); // Another instance may have just created the table.
-      } catch (SQLException e) {
+      } catch (SQLException _) {
         throw new UnreadableTableException(notCreated);
       }
     }
@@ -323,7 +323,7 @@ final class SeedTable {
       int before = connection.getNetworkTimeout();
       connection.setNetworkTimeout(Runnable::run, millis);
       return before;
-    } catch (SQLFeatureNotSupportedException e) {
+    } catch (SQLFeatureNotSupportedException _) {
       return 0; // Embedded databases have no network.
     }
   }

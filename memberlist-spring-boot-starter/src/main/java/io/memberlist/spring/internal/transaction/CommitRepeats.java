@@ -219,7 +219,7 @@ public final class CommitRepeats implements AutoCloseable {
       scheduled = true;
       try {
         HandOff.to(afterPause, this::endPause);
-      } catch (NoThreadException e) {
+      } catch (NoThreadException _) {
         // Do not fail the commit. Without a timer there are no pauses, so each commit sends
         // immediately.
         scheduled = false;

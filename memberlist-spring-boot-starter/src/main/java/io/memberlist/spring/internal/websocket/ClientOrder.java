@@ -78,7 +78,7 @@ final class ClientOrder implements ChannelInterceptor {
     var session = SimpMessageHeaderAccessor.getSessionAttributes(headers);
     var interceptors = inbound.getInterceptors();
     // Queue only as the last interceptor, since a later one could change or reject the message.
-    boolean isLast = interceptors.get(interceptors.size() - 1).equals(this);
+    boolean isLast = interceptors.getLast().equals(this);
     return session != null
             && isLast
             && SimpMessageHeaderAccessor.getMessageType(headers) == SimpMessageType.MESSAGE

@@ -59,7 +59,7 @@ public final class WebSocketRelay
   @Override
   public void afterSingletonsInstantiated() {
     var brokers = context.getBeanProvider(AbstractBrokerMessageHandler.class).stream().toList();
-    if (brokers.size() == 1 && brokers.get(0) instanceof SimpleBrokerMessageHandler simple) {
+    if (brokers.size() == 1 && brokers.getFirst() instanceof SimpleBrokerMessageHandler simple) {
       connect(simple, context.getBean(Memberlist.class));
     } else if (brokers.isEmpty()) {
       discardMessages();

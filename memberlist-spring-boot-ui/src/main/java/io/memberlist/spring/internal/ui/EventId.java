@@ -18,7 +18,7 @@ final class EventId {
     }
     try {
       return Long.parseUnsignedLong(id, instance.length() + 1, id.length(), 10);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return -1;
     }
   }

@@ -91,7 +91,7 @@ final class Incident {
 
   /** Returns whether the incident began with a command such as a partition in the demo. */
   boolean causedByNetworkCommand() {
-    return steps.get(0).kind.equals("control") && steps.get(0).node == null;
+    return steps.getFirst().kind.equals("control") && steps.getFirst().node == null;
   }
 
   List<String> missing() {

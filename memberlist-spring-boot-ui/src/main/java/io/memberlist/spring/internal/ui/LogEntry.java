@@ -40,8 +40,8 @@ record LogEntry(
   private static List<List<LogEntry>> runs(List<LogEntry> entries) {
     var runs = new ArrayList<List<LogEntry>>();
     for (var entry : entries) {
-      var last = runs.isEmpty() ? null : runs.get(runs.size() - 1);
-      if (last != null && last.get(0).mergesWith(entry)) {
+      var last = runs.isEmpty() ? null : runs.getLast();
+      if (last != null && last.getFirst().mergesWith(entry)) {
         last.add(entry);
       } else {
         runs.add(new ArrayList<>(List.of(entry)));
@@ -56,8 +56,8 @@ record LogEntry(
   }
 
   private static void writeRun(JsonWriter json, List<LogEntry> run, String view) {
-    var first = run.get(0);
-    var last = run.get(run.size() - 1);
+    var first = run.getFirst();
+    var last = run.getLast();
     json.object()
         .field("q", last.number)
         .field("t", last.at)

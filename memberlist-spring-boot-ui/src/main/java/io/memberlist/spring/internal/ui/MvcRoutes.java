@@ -129,7 +129,7 @@ final class MvcRoutes {
         if (writing.tryLock(WRITE_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
           writing.unlock();
         }
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }

@@ -116,7 +116,7 @@ final class PageClient {
       lastProgressAt = now;
       try {
         writers.execute(this::drain);
-      } catch (OutOfMemoryError noThread) {
+      } catch (OutOfMemoryError _) {
         // The pool has no queue, so nobody will write. The browser reconnects, and catches up.
         writing = false;
         abort();
@@ -235,7 +235,7 @@ final class PageClient {
       }
       countWritten();
       return true;
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException _) {
       close();
       return false;
     }

@@ -22,7 +22,7 @@ public record PageHead(
 
   String json(String instance, long now, ClusterViews views) {
     var all = views.views();
-    var own = all.get(0);
+    var own = all.getFirst();
     var config = own.memberlist().config();
     var json =
         new JsonWriter()

@@ -158,7 +158,7 @@ final class PageStateReader {
   private static @Nullable String printable(byte[] bytes) {
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    } catch (CharacterCodingException e) {
+    } catch (CharacterCodingException _) {
       return null;
     }
   }

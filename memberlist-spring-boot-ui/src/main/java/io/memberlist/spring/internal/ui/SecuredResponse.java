@@ -88,7 +88,7 @@ final class SecuredResponse implements ServerResponse {
     try {
       target.getOutputStream().flush();
       return true;
-    } catch (IOException gone) {
+    } catch (IOException _) {
       return false;
     }
   }

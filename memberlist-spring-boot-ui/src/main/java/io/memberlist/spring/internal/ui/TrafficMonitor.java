@@ -104,7 +104,7 @@ final class TrafficMonitor {
   private static List<ObservedMessage> resolveNames(
       List<ObservedMessage> seen, ClusterViews views) {
     var own = views.views().stream().map(ClusterViews.View::name).toList();
-    var names = new AddressIndex(views.views().get(0).memberlist().allNodes());
+    var names = new AddressIndex(views.views().getFirst().memberlist().allNodes());
     return seen.stream()
         .map(message -> message.withPeerName(names.of(message)))
         .filter(message -> message.from() != null && message.to() != null)
@@ -140,7 +140,7 @@ final class TrafficMonitor {
         return name;
       }
       var ofHost = byHost.getOrDefault(address.getAddress(), List.of());
-      return ofHost.size() == 1 ? ofHost.get(0) : null;
+      return ofHost.size() == 1 ? ofHost.getFirst() : null;
     }
   }
 

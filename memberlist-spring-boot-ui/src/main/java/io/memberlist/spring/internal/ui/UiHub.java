@@ -137,7 +137,7 @@ public final class UiHub {
   }
 
   private ClusterViews.View localView() {
-    return views.views().get(0);
+    return views.views().getFirst();
   }
 
   private String viewNameOrLocal(@Nullable String view) {
@@ -403,7 +403,7 @@ public final class UiHub {
         open.forEach(PageClient::abort);
         ended = writers.awaitTermination(50, TimeUnit.MILLISECONDS);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

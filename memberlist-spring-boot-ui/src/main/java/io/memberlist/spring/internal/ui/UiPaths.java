@@ -58,7 +58,7 @@ final class UiPaths {
           .map(text -> new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8))
           .or(() -> parameters.apply("key"))
           .orElse("");
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return "";
     }
   }

@@ -43,7 +43,7 @@ final class ViewFeed {
     if (entries.isEmpty()) {
       return null;
     }
-    lastEntry = entries.get(entries.size() - 1).number();
+    lastEntry = entries.getLast().number();
     return new JsonWriter()
         .object()
         .field("t", now)

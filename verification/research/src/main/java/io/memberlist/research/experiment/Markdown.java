@@ -11,7 +11,7 @@ final class Markdown {
 
   static String of(List<ExperimentResult> outcomes) {
     var text = new StringBuilder();
-    var experiment = outcomes.get(0).experiment();
+    var experiment = outcomes.getFirst().experiment();
     text.append("# ").append(experiment.id()).append("\n\n");
     text.append(experiment.question()).append('\n');
     for (var outcome : outcomes) {

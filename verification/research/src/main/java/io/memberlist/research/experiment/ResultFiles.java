@@ -17,7 +17,7 @@ public final class ResultFiles {
    * @param directory the output directory, created if missing
    */
   public static void write(List<ExperimentResult> outcomes, Path directory) throws IOException {
-    var id = outcomes.get(0).experiment().id();
+    var id = outcomes.getFirst().experiment().id();
     Files.createDirectories(directory);
     try (var csv = Files.newBufferedWriter(directory.resolve(id + ".csv"))) {
       Csv.write(outcomes, csv);

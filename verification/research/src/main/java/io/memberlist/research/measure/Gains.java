@@ -137,7 +137,7 @@ public record Gains(boolean improved) {
     first.powerOff();
     await(cluster, () -> dead(cluster, first));
     cluster.run(CALM);
-    var second = cluster.running().get(0);
+    var second = cluster.running().getFirst();
     second.powerOff();
     return await(cluster, () -> dead(cluster, second));
   }

@@ -27,7 +27,7 @@ public record SortedTimes(List<Duration> sorted) {
   }
 
   public Duration max() {
-    return sorted.get(sorted.size() - 1);
+    return sorted.getLast();
   }
 
   /** Returns how many runs took longer than the limit. */

@@ -248,7 +248,7 @@ final class DetectionTime implements Experiment {
     if (!point.isEmpty()) {
       verdicts.atMost(
           "(e) median t_dead_all, Lifeguard at α = " + alpha + " over none at α = 5",
-          ratio(point.get(0), swim, results),
+          ratio(point.getFirst(), swim, results),
           limit);
     }
   }

@@ -147,7 +147,7 @@ final class Dissemination implements Experiment {
       Point point, SimCluster cluster, List<Repeater> apps, SimRandom random) {
     var limit = Duration.ofSeconds(point.param1().equals(PUSH_PULL) ? 1800 : 10);
     var chosen = RandomSelection.of(cluster.nodes(), cluster.size(), random);
-    var origin = chosen.get(0);
+    var origin = chosen.getFirst();
     if (point.param1().equals(USER)) {
       var rumour = Rumour.user(cluster, MESSAGE_BYTES);
       apps.get(origin.number()).begin(new byte[MESSAGE_BYTES]);

@@ -112,7 +112,7 @@ final class Refutation implements Experiment {
         Clusters.of(point, variant, seed).config(c -> c.pushPullInterval(Duration.ZERO)).warm();
     cluster.run(Clusters.CALM);
     var chosen = RandomSelection.of(cluster.nodes(), point.n(), Clusters.choices(seed));
-    var accused = chosen.get(0);
+    var accused = chosen.getFirst();
     var accusers = chosen.subList(1, Math.min(point.n(), 1 + Integer.parseInt(point.param2())));
     int before = accused.incarnation();
     var accusations = Accusations.of(cluster, List.of());
@@ -134,7 +134,7 @@ final class Refutation implements Experiment {
             .put(CLEARED, withdrawal.complete() ? 1 : 0)
             .put(TIMERS, withdrawal.complete() ? timers(cluster, accused, before) : 0);
     if (point.param3().isEmpty()) {
-      repeat(point, cluster, accusers.get(0), accused, before, sample);
+      repeat(point, cluster, accusers.getFirst(), accused, before, sample);
     }
     return sample.hash(cluster.hash());
   }
