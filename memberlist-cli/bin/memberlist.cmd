@@ -11,13 +11,14 @@ set "java=java"
 if not defined JAVA_HOME goto :start
 rem Strip the quotes that users often put around a JAVA_HOME with spaces.
 set "java=%JAVA_HOME:"=%\bin\java.exe"
-if not exist "%java%" goto :nojava
 :start
-rem This option starts no JVM, so the check takes no noticeable time.
+rem This option starts no JVM, so the checks take no noticeable time. A missing program in a pipe would end this script.
+"%java%" -fullversion >nul 2>&1
+if not %ERRORLEVEL% == 0 goto :nojava
 "%java%" -fullversion 2>&1 | "%SystemRoot%\System32\findstr.exe" /r /c:"version .[19]" /c:"version .2[0-4]" >nul
 if not errorlevel 1 goto :oldjava
 "%java%" -jar "%jar%" %*
-if not %ERRORLEVEL% == 9009 exit /b %ERRORLEVEL%
+exit /b %ERRORLEVEL%
 
 :nojava
 echo "%java%" is missing: install Java 25 or newer, or set JAVA_HOME>&2
