@@ -120,7 +120,7 @@ final class CachingShop implements AutoCloseable {
                   Set.of(),
                   () -> List.of(event -> ""),
                   () -> context.getBeanProvider(CacheManager.class)));
-      context.registerBean("cacheManager", CacheManager.class, kind::manager);
+      context.registerBean("cacheManager", CacheManager.class, managers);
       for (var name : List.of("first", "second")) {
         var source = new DriverManagerDataSource("jdbc:h2:mem:");
         context.registerBean(
@@ -171,10 +171,10 @@ final class CachingShop implements AutoCloseable {
   final Map<String, String> database = new ConcurrentHashMap<>();
   final AtomicInteger loads = new AtomicInteger();
   private final List<Instance> all = new ArrayList<>();
-  private final Kind kind;
+  private final Supplier<CacheManager> managers;
 
-  CachingShop(Kind kind, long seed) {
-    this.kind = kind;
+  CachingShop(Supplier<CacheManager> managers, long seed) {
+    this.managers = managers;
     cluster = VirtualCluster.of(seed).preset(() -> Config.lan().withImprovements()).nodes(0).off();
   }
 

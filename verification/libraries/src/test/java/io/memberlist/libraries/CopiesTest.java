@@ -34,7 +34,7 @@ class CopiesTest {
   private Instance b;
 
   private void start(Kind kind) {
-    shop = new CachingShop(kind, 1);
+    shop = new CachingShop(kind::manager, 1);
     a = shop.start();
     b = shop.start();
   }

@@ -49,7 +49,7 @@ class FreshCachesCampaignTest {
   void noCacheDiffersFromTheDatabase(long seed) {
     random = new Random(seed);
     kind = Kind.values()[(int) (seed % Kind.values().length)];
-    try (var running = new CachingShop(kind, seed)) {
+    try (var running = new CachingShop(kind::manager, seed)) {
       shop = running;
       shop.cluster.latency(Duration.ofMillis(1), Duration.ofMillis(20));
       for (int i = 0; i < 3; i++) {

@@ -87,8 +87,12 @@ final class CacheCalls implements Proxies.CacheAdvice {
   }
 
   private @Nullable Object evict(Call call, @Nullable Object key) throws Throwable {
-    if (caches.changes().isApplying() && caches.managers().isSharedStore(store)) {
-      // A two-level cache is forwarding a received eviction to its shared store. Skip it.
+    // A cache around this one is passing a received eviction on, which must not reach a store that
+    // all instances use, nor a writer.
+    if (caches.changes().isApplying()) {
+      if (!caches.managers().isSharedStore(store)) {
+        shared().loads().drop(store, key);
+      }
       return call.method().getReturnType() == boolean.class ? false : null;
     }
     return caches.changes().make(call, shared(), key);

@@ -117,13 +117,14 @@ final class CacheManagers {
     return !ofSharedStores.isEmpty()
         && cachesNamed(cache.getName(), ofSharedStores).stream()
             .anyMatch(each ->
-                each == cache || (each.getClass() == cache.getClass() && !Stores.isLocal(each)));
+                each == cache
+                    || (each.getClass() == cache.getClass() && !Store.of(each).isLocal()));
   }
 
   /**
    * Returns whether the given unwrapped cache is known to keep its entries in this instance only.
    */
   boolean isLocal(Cache cache) {
-    return Stores.isLocal(cache) && !isSharedStore(cache);
+    return Store.of(cache).isLocal() && !isSharedStore(cache);
   }
 }

@@ -1,13 +1,9 @@
 package io.memberlist.spring.internal.cache;
 
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import javax.cache.Cache;
 import javax.cache.CacheManager;
 import javax.cache.Caching;
-import javax.cache.configuration.CompleteConfiguration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,10 +22,6 @@ final class JCaches {
 
   private JCaches() {}
 
-  static boolean isLocal(@Nullable Object store) {
-    return store instanceof Cache<?, ?> cache && isLocal(cache.getCacheManager(), null);
-  }
-
   /**
    * Returns whether the JCache provider is local. The provider is that of {@code manager}, or else
    * the named one. If both are null, every provider on the class path must be local.
@@ -45,33 +37,6 @@ final class JCaches {
     }
     return StreamSupport.stream(Caching.getCachingProviders().spliterator(), false)
         .allMatch(provider -> Stores.isAny(LOCAL, provider));
-  }
-
-  @SuppressWarnings("unchecked")
-  static boolean contains(Object store, Object key) {
-    return store instanceof Cache<?, ?> cache && ((Cache<Object, ?>) cache).containsKey(key);
-  }
-
-  /** Returns the keys, or null unless the store is a local JCache. */
-  static @Nullable Stream<?> keys(Object store) {
-    // An iterator returns null for an entry that has just expired.
-    return isLocal(store)
-        ? StreamSupport.stream(((Cache<?, ?>) store).spliterator(), false)
-            .filter(Objects::nonNull)
-            .map(Cache.Entry::getKey)
-        : null;
-  }
-
-  @SuppressWarnings("unchecked")
-  static boolean readsThrough(Object store) {
-    try {
-      return store instanceof Cache<?, ?> cache
-          && ((Cache<Object, Object>) cache).getConfiguration(CompleteConfiguration.class)
-              instanceof CompleteConfiguration<?, ?> settings
-          && settings.isReadThrough();
-    } catch (IllegalArgumentException _) {
-      return false;
-    }
   }
 
   static boolean isShared(@Nullable Object store) {

@@ -2,7 +2,6 @@ package io.memberlist.spring.internal.cache;
 
 import io.memberlist.spring.internal.cache.Misses.Miss;
 import io.memberlist.spring.internal.cache.Proxies.Call;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -123,26 +122,27 @@ final class Loads {
     }
   }
 
-  /** Evicts a key whose misses have been marked as outdated. */
-  void evict(Cache cache, Object key) {
-    var entries = entriesIfLoading(cache);
-    // Skip an absent key, because evict could block on a load. A load that ended before the marking
-    // has already stored its value, so its key is present.
-    if (entries == null || entries.containsKey(key)) {
-      cache.evict(key);
-    }
-  }
-
-  void clear(Cache cache) {
-    var entries = entriesIfLoading(cache);
-    if (entries == null) {
+  /**
+   * Drops this instance's copy of a key, or of all if that is null, and never the data behind it.
+   * Call it once the eviction has been noted. This is the only way in which the starter removes.
+   */
+  void drop(Cache cache, @Nullable Object key) {
+    var store = Store.of(cache);
+    var entries = running.get() == 0 || store.loads() ? null : Stores.entries(cache);
+    if (store.writes()) {
+      if (!store.dropWithoutWriter(key)) {
+        shared.countKeyClear();
+      }
+    } else if (key != null) {
+      // Skip an absent key, because evict could block on a load. A load that ended before the
+      // eviction was noted has already stored its value, so its key is present.
+      if (entries == null || entries.containsKey(key)) {
+        cache.evict(key);
+      }
+    } else if (entries == null) {
       cache.clear();
     } else {
       entries.keySet().forEach(cache::evict);
     }
-  }
-
-  private @Nullable Map<?, ?> entriesIfLoading(Cache cache) {
-    return running.get() == 0 || !Stores.isPlain(cache) ? null : Stores.entries(cache);
   }
 }

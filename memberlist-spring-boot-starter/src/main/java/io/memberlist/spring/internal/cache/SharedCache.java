@@ -73,7 +73,7 @@ final class SharedCache {
 
   void add(Cache cache) {
     seen.add(cache);
-    if (Stores.hasLoader(cache)) {
+    if (Store.of(cache).loads()) {
       copies.loaderFound();
     }
   }
@@ -136,7 +136,7 @@ final class SharedCache {
 
   private void discard(Cache store, Object key) {
     if (isEvicted.test(store)) {
-      tolerantly(store, () -> changes.apply(() -> store.evict(key)));
+      tolerantly(store, () -> changes.apply(() -> loads.drop(store, key)));
     }
   }
 
@@ -200,7 +200,7 @@ final class SharedCache {
 
   private static boolean mayHaveEntries(Cache store) {
     try {
-      var keys = Stores.keys(store);
+      var keys = Store.of(store).keys();
       return keys == null || keys.findAny().isPresent();
     } catch (RuntimeException _) {
       return true; // A disk tier may hold an entry that this version cannot read.
@@ -254,7 +254,7 @@ final class SharedCache {
     try {
       boolean listed = true;
       for (var cache : instances()) {
-        var all = Stores.keys(cache);
+        var all = Store.of(cache).keys();
         if (all == null) {
           listed = false;
         } else {
@@ -290,7 +290,7 @@ final class SharedCache {
     }
     var key = keys.read(text);
     copies.misses().evicted(key);
-    changes.apply(() -> instances().forEach(cache -> loads.evict(cache, key)));
+    changes.apply(() -> instances().forEach(cache -> loads.drop(cache, key)));
     copies.misses().markApplied();
   }
 
@@ -307,7 +307,8 @@ final class SharedCache {
   }
 
   private void clearStores() {
-    changes.apply(() -> instances().forEach(cache -> tolerantly(cache, () -> loads.clear(cache))));
+    changes.apply(
+        () -> instances().forEach(cache -> tolerantly(cache, () -> loads.drop(cache, null))));
   }
 
   private void tolerantly(Object store, Runnable action) {

@@ -52,9 +52,9 @@ final class StoredEntries {
   StoredEntries(Cache store, Supplier<Misses> misses) {
     this.misses = misses;
     this.store = store;
-    local = Stores.isLocal(store);
+    local = Store.of(store).isLocal();
     boolean copies = store instanceof ConcurrentMapCache map && map.isStoreByValue();
-    values = local && !copies ? Stores.entries(store) : null;
+    values = local && !copies && Store.of(store) instanceof Store.OfMap it ? it.entries() : null;
     notesAllHits = values == null;
   }
 
@@ -85,7 +85,7 @@ final class StoredEntries {
   }
 
   boolean isKnownToHave(Object key) {
-    return local && Stores.contains(store, key);
+    return local && Store.of(store).contains(key);
   }
 
   /** Returns the entry that this thread is about to replace with the value. */
@@ -98,7 +98,7 @@ final class StoredEntries {
     return new Copies.Entry() {
       @Override
       public boolean exists() {
-        return local ? Stores.contains(store, key) : wasRead;
+        return local ? Store.of(store).contains(key) : wasRead;
       }
 
       @Override

@@ -98,7 +98,7 @@ public final class UnsharedCaches {
 
   /**
    * Logs which caches are shared and, if no cache names are configured, which are left out. Throws
-   * if one of those is certain to go stale.
+   * if one of those may go stale.
    */
   static void logLeftOut(SharedCaches caches) {
     var managers = caches.managers();
@@ -117,36 +117,13 @@ public final class UnsharedCaches {
       log.info("Sharing the evictions of the caches {}. {}", caches.names(), risk);
       return;
     }
-    var stores = new TreeSet<String>();
-    var unknown = new TreeSet<String>();
-    var stale = new TreeSet<String>();
-    for (var name : managers.names()) {
-      for (var cache : managers.cachesNamed(name)) {
-        if (!managers.isLocal(cache) && caches.selects(name)) {
-          (managers.isSharedStore(cache) ? stores : unknown).add(name);
-          // If the name is shared, this cache may wrap one that gets the evictions.
-          if (!managers.isSharedStore(cache)
-              && Stores.hasLocalStore(cache)
-              && !caches.isShared(name)) {
-            stale.add(name);
-          }
-        }
-      }
-    }
-    UnknownKinds.refuse(stale);
-    var others =
-        managers.all().stream()
-            .filter(manager -> !Stores.createsLocalCaches(manager))
-            .map(manager -> manager.getClass().getSimpleName())
-            .distinct()
-            .sorted()
-            .toList();
+    var leftOut = managers.names();
+    leftOut.removeIf(name -> !caches.selects(name) || caches.isShared(name));
+    caches.unknownKinds().start(leftOut);
     log.info(
-        "Sharing the evictions of all local caches{}{}{}. {}",
+        "Sharing the evictions of all local caches{}{}. {}",
         caches.names().isEmpty() ? ", each from its first use" : ", so far " + caches.names(),
-        stores.isEmpty() ? "" : ". Left out, because all instances use one store: " + stores,
-        others.isEmpty() ? "" : ". Of " + others + ", only Caffeine, Ehcache and maps are shared",
+        leftOut.isEmpty() ? "" : ". Left out, because they keep no entries here: " + leftOut,
         risk);
-    caches.unknownKinds().start(unknown);
   }
 }

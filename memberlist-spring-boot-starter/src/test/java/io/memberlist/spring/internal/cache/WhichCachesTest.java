@@ -1,8 +1,11 @@
 package io.memberlist.spring.internal.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
 import static org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME;
 
@@ -20,11 +23,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -158,7 +163,7 @@ class WhichCachesTest {
         .run(context ->
             assertThat(context.getBean(CacheEvictions.class).names()).containsExactly("prices"));
 
-    assertThat(output).contains("use one store: [sessions]", "The caches [custom] are left out");
+    assertThat(output).contains("they keep no entries here: [custom, sessions]");
   }
 
   @Test
@@ -281,79 +286,80 @@ class WhichCachesTest {
                 .contains("Unknown cache '" + name + "' in memberlist.cache-eviction.exclude"));
   }
 
-  @Test
-  void aLaterCacheOfAnUnknownKindIsWarnedOfOnce(CapturedOutput output) {
-    var decorating =
+  /** Returns a manager that decorates each cache, which shows what the function makes of it. */
+  private static CacheManager decorating(Function<Cache, Object> store, String... names) {
+    var manager =
         new CaffeineCacheManager() {
           @Override
-          public Cache getCache(String name) {
-            return name.equals("off")
-                ? new NoOpCache(name)
-                : mock(Cache.class, delegatesTo(super.getCache(name)));
+          protected Cache createCaffeineCache(String name) {
+            var inner = super.createCaffeineCache(name);
+            var decorator = mock(Decorator.class, delegatesTo(inner));
+            doAnswer(_ -> store.apply(inner)).when(decorator).getNativeCache();
+            return decorator;
           }
         };
-    runner
-        .withPropertyValues(ENABLED, "memberlist.cache-eviction.exclude=logins")
-        .withBean(CacheManager.class, () -> decorating)
-        .run(context ->
-            List.of("later", "later", "logins", "off").forEach(name -> cache(context, name)));
-
-    assertThat(output)
-        .containsOnlyOnce("are left out of cache eviction")
-        .contains(
-            "The caches [later] are left out",
-            "list all caches in",
-            "except those that must never be emptied");
-  }
-
-  private static CacheManager managerOfUnknownCacheOver(Object store) {
-    var manager = new SimpleCacheManager();
-    Cache cache =
-        new NoOpCache("own") {
-          @Override
-          public Object getNativeCache() {
-            return store;
-          }
-        };
-    manager.setCaches(List.of(cache));
+    List.of(names).forEach(manager::getCache);
     return manager;
   }
 
-  @Test
-  void anUnknownCacheStopsTheStartupOnlyIfItIsCertainToGoStale() {
-    var enabled = runner.withPropertyValues(ENABLED);
-    var local =
-        enabled.withBean(
-            CacheManager.class, () -> managerOfUnknownCacheOver(new ConcurrentHashMap<>()));
+  interface Decorator extends Cache {}
 
-    local.run(it -> assertThat(it).getFailure().hasMessageContaining("[own] are left out"));
-    for (var remedy : List.of("caches", "exclude")) {
-      local
-          .withPropertyValues("memberlist.cache-eviction." + remedy + "=own")
-          .run(it -> assertThat(it).hasNotFailed());
-    }
-    enabled
-        .withBean(CacheManager.class, () -> managerOfUnknownCacheOver("a remote store"))
-        .run(it -> assertThat(it).hasNotFailed());
+  static Stream<Function<Cache, Object>> localStores() {
+    return Stream.of(Cache::getNativeCache, inner -> inner);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "own"})
-  void aCacheThatHidesItsStoreDoesNotStopTheStartup(String listed) {
-    var manager = new SimpleCacheManager();
-    Cache cache =
-        new NoOpCache("own") {
-          @Override
-          public Object getNativeCache() {
-            throw new UnsupportedOperationException();
+  @MethodSource("localStores")
+  void aCacheOfAnyClassIsSharedIfItsStoreIsLocal(Function<Cache, Object> store) {
+    runner
+        .withPropertyValues(ENABLED)
+        .withBean(CacheManager.class, () -> decorating(store, "early"))
+        .run(context -> {
+          for (var name : List.of("early", "later")) {
+            cache(context, name).put("tea", 1);
+            Evictions.receive(context, Evictions.ofText(name, "tea"));
+            assertThat(cache(context, name).get("tea")).as(name).isNull();
           }
-        };
-    manager.setCaches(List.of(cache));
+        });
+  }
+
+  static Stream<Function<Cache, Object>> unknownStores() {
+    return Stream.of(
+        _ -> "a store of an unknown library",
+        _ -> null,
+        _ -> {
+          throw new UnsupportedOperationException();
+        });
+  }
+
+  @ParameterizedTest
+  @MethodSource("unknownStores")
+  void anUnknownStoreIsRefusedUntilItIsDeclared(Function<Cache, Object> store) {
+    var enabled = runner.withPropertyValues(ENABLED);
+    var early = enabled.withBean("unknown", CacheManager.class, () -> decorating(store, "own"));
+
+    early.run(it -> assertThat(it).getFailure().hasMessageContaining("the caches [own] are local"));
+    enabled
+        .withBean(CacheManager.class, () -> decorating(store))
+        .run(it -> assertThatThrownBy(() -> cache(it, "later")).hasMessageContaining("[later]"));
+    for (var remedy : List.of("caches=own", "exclude=own", "shared-store-managers=unknown")) {
+      early
+          .withPropertyValues("memberlist.cache-eviction." + remedy)
+          .run(it -> assertThat(cache(it, "own")).isNotNull());
+    }
+  }
+
+  @Test
+  void aMockedCacheIsLeftAlone() {
+    var manager = mock(CacheManager.class);
+    var cache = mock(Cache.class);
+    doReturn("prices").when(cache).getName();
+    doReturn(cache).when(manager).getCache("prices");
 
     runner
-        .withPropertyValues(ENABLED, "memberlist.cache-eviction.caches=" + listed)
+        .withPropertyValues(ENABLED)
         .withBean(CacheManager.class, () -> manager)
-        .run(it -> assertThat(it).hasNotFailed());
+        .run(it -> assertThat(cache(it, "prices")).isSameAs(cache));
   }
 
   @Test
