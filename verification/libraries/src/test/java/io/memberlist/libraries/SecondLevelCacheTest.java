@@ -296,6 +296,34 @@ class SecondLevelCacheTest {
       await().until(() -> price(id) == 20);
     }
 
+    /** The other instance reads the old row until the commit, so an earlier eviction is lost. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStatelessSessionOnATransactionsConnectionEvictsAfterIt(boolean bulk) {
+      assumeFalse(!bulk && Version.getVersionString().startsWith("6."), "it bypasses the cache");
+      long id = newProduct();
+
+      write(outer ->
+          outer.doWork(connection -> {
+            try (var session = factoryOf(a).openStatelessSession(connection)) {
+              if (bulk) {
+                session
+                    .createMutationQuery("update Product set price = 20 where id = " + id)
+                    .executeUpdate();
+              } else {
+                var product = session.get(Product.class, id);
+                product.price = 20;
+                product.labels = new HashSet<>();
+                session.update(product);
+              }
+            }
+            CachingShop.onAnotherThread(() -> cached(it -> it.find(Product.class, id)));
+            assertThat(price(id)).isEqualTo(10);
+          }));
+
+      await().until(() -> price(id) == 20);
+    }
+
     @Test
     void anUpdateEvictsThatEntityOnly() {
       long changed = newProduct();

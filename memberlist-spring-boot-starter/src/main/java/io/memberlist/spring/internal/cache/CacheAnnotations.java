@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.BeanFactory;
@@ -53,6 +52,7 @@ final class CacheAnnotations {
     return context -> {
       var resolved = resolver.resolveCaches(context);
       var operation = context.getOperation();
+      caches.renamed(operation.getCacheNames(), resolved);
       boolean put = isPut(operation);
       var all = put || lacksProxy(resolved) ? withProxies(resolved, proxies, put) : resolved;
       return !put && loadsAndPuts(operation) ? loadingViews(all) : all;
@@ -91,10 +91,10 @@ final class CacheAnnotations {
   }
 
   private Collection<Cache> withProxies(
-      Collection<? extends Cache> resolved, UnaryOperator<Cache> proxies, boolean put) {
+      Collection<? extends Cache> resolved, CacheProxies proxies, boolean put) {
     var result = new ArrayList<Cache>(resolved.size());
     for (var cache : resolved) {
-      var proxy = proxies.apply(cache);
+      var proxy = proxies.of(null, cache);
       result.add(put ? caches.replacing(proxy) : proxy);
     }
     return result;
@@ -225,7 +225,7 @@ final class CacheAnnotations {
     @Override
     public @Nullable Cache getCache(String name) {
       var cache = manager.getCache(name);
-      return cache == null ? null : LoadingView.of(proxies.apply(cache));
+      return cache == null ? null : LoadingView.of(proxies.of(name, cache));
     }
 
     @Override

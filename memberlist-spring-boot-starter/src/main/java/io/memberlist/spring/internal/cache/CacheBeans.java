@@ -2,13 +2,12 @@ package io.memberlist.spring.internal.cache;
 
 import java.lang.reflect.Proxy;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -17,11 +16,11 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /**
- * Replaces cache manager beans with proxies. Does the same for the beans of shared caches, where
- * that is safe. Any other shared cache gets its proxy when it is obtained from a manager or a
- * resolver.
+ * Replaces the beans of cache managers and of shared caches with proxies, and refuses a bean whose
+ * evictions would bypass its proxy. Any other shared cache gets its proxy when it is obtained from
+ * a manager or a resolver.
  */
-final class CacheBeans implements SmartInstantiationAwareBeanPostProcessor {
+final class CacheBeans {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -30,20 +29,37 @@ final class CacheBeans implements SmartInstantiationAwareBeanPostProcessor {
   /** The early references handed out to resolve circular dependencies, by bean name. */
   private final Map<String, Object> early = new ConcurrentHashMap<>();
 
-  private final Set<String> cachesWithoutProxy = ConcurrentHashMap.newKeySet();
+  /** The proxy's type for each manager that is declared by a class which cannot be extended. */
+  private final Map<String, Class<?>> proxyTypes = new ConcurrentHashMap<>();
+
   private @Nullable ConfigurableListableBeanFactory beans;
-  private @Nullable FinalManagers finalManagers;
   private @Nullable ConfigurableApplicationContext context;
 
   CacheBeans(SharedCaches caches) {
     this.caches = caches;
   }
 
-  /** Registers this post-processor. Call it before the managers and their users are created. */
+  /** Call it before the managers and their users are created. */
   void install(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
-    finalManagers = FinalManagers.makeInjectable(beans);
-    beans.addBeanPostProcessor(this);
+    for (var name : beans.getBeanNamesForType(CacheManager.class, false, false)) {
+      var type = beans.getType(name, false);
+      if (type != null
+          && CacheManager.class.isAssignableFrom(type)
+          && !type.isInterface()
+          && !beans.containsSingleton(name)) {
+        var proxy = Proxies.typeOf(CacheManager.class, type);
+        if (!type.isAssignableFrom(proxy)) {
+          proxyTypes.put(name, proxy);
+          refuseInjectionBy(type, beans);
+        }
+      }
+    }
+  }
+
+  /** Keeps Spring from looking for listeners in a class that the bean's proxy will not have. */
+  @Nullable Class<?> predictType(String name) {
+    return proxyTypes.get(name);
   }
 
   /**
@@ -54,15 +70,7 @@ final class CacheBeans implements SmartInstantiationAwareBeanPostProcessor {
     this.context = context;
   }
 
-  /** Notes that the singletons exist. The creation of a later bean never fails for its proxy. */
-  void started() {
-    if (finalManagers != null) {
-      finalManagers.started();
-    }
-  }
-
-  @Override
-  public Object getEarlyBeanReference(Object bean, String name) {
+  Object earlyReference(Object bean, String name) {
     return bean instanceof CacheManager || bean instanceof Cache
         ? early.computeIfAbsent(name, any -> proxy(bean, name))
         : bean;
@@ -77,9 +85,20 @@ final class CacheBeans implements SmartInstantiationAwareBeanPostProcessor {
     if (given instanceof Intercepted proxy) {
       Proxies.copyFields(proxy);
     } else if (caches.intercept(bean, name) != bean) {
-      warnOfMissingProxy(name, bean); // The cache got its name only after it was injected.
+      throw withoutProxy(name, "Give it its name before it is injected in a circular reference");
     }
     return bean; // Spring replaces the bean with the early reference.
+  }
+
+  /** Refuses a manager of shared caches that no post-processor of this context has seen. */
+  void requireProxy(CacheManager manager) {
+    if (!(manager instanceof Intercepted) && caches.mayShareCachesOf(manager)) {
+      throw new IllegalStateException(
+          "Cache eviction cannot see the evictions of the cache manager "
+              + manager.getClass().getName()
+              + ", which was created too early or in a parent context. Make it a bean of this"
+              + " context. If a BeanPostProcessor depends on it, inject it there with @Lazy");
+    }
   }
 
   private Object proxy(Object bean, String name) {
@@ -92,13 +111,15 @@ final class CacheBeans implements SmartInstantiationAwareBeanPostProcessor {
     }
     var type = ClassUtils.getUserClass(bean);
     if (!(bean instanceof CacheManager)) {
-      if (standsIn(proxy, type, name)) {
-        return proxy;
+      if (!standsIn(proxy, type, name)) {
+        throw withoutProxy(name, "To give it a proxy, " + Proxies.remedy(type));
       }
-      warnOfMissingProxy(name, bean);
-      return bean;
-    }
-    if (type.isInstance(proxy) && ProxyLimits.mayReadStaleFields(type)) {
+    } else if (!type.isInstance(proxy)) {
+      if (beans != null && context != null && beans.containsBeanDefinition(name)) {
+        refuseInjectionBy(type, beans);
+        HiddenMethods.register(name, bean, proxy, context);
+      }
+    } else if (ProxyLimits.mayReadStaleFields(type)) {
       log.warn(
           "With memberlist.cache-eviction.enabled=true the cache manager '{}' has a proxy, on which"
               + " final and private methods of {} use a copy of its fields. Make those methods"
@@ -106,10 +127,21 @@ final class CacheBeans implements SmartInstantiationAwareBeanPostProcessor {
           name,
           type.getName());
     }
-    if (finalManagers != null) {
-      finalManagers.created(name, bean, proxy, context);
-    }
     return proxy;
+  }
+
+  /** Spring would name no cause, and would leave an optional dependency empty in silence. */
+  private static void refuseInjectionBy(Class<?> type, ConfigurableListableBeanFactory beans) {
+    ObjectFactory<?> refusal =
+        () -> {
+          throw new IllegalStateException(
+              "Cache eviction needs a proxy of the cache manager "
+                  + type.getName()
+                  + ", which therefore cannot be injected by its class. Inject it as a"
+                  + " CacheManager, or "
+                  + Proxies.remedy(type));
+        };
+    beans.registerResolvableDependency(type, refusal);
   }
 
   /**
@@ -133,14 +165,9 @@ final class CacheBeans implements SmartInstantiationAwareBeanPostProcessor {
         : actual;
   }
 
-  private void warnOfMissingProxy(String name, Object bean) {
-    if (cachesWithoutProxy.add(name)) {
-      log.warn(
-          "The cache bean '{}' cannot have a proxy, so an evict on the bean itself is not sent to"
-              + " other members; those of annotations are. Take the cache from its CacheManager to"
-              + " evict, or {}",
-          name,
-          Proxies.remedy(ClassUtils.getUserClass(bean)));
-    }
+  private static IllegalStateException withoutProxy(String name, String remedy) {
+    return new IllegalStateException(
+        "Cache eviction cannot see the evictions of the cache bean '%s'. %s. Or name its cache in %s"
+            .formatted(name, remedy, CacheNames.EXCLUDE));
   }
 }

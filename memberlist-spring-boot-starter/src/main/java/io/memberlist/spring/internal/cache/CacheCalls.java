@@ -24,14 +24,14 @@ final class CacheCalls implements Proxies.CacheAdvice {
   private final Cache proxy;
   private volatile SharedCache shared;
 
-  CacheCalls(SharedCaches caches, String name, Cache cache, boolean exact) {
+  CacheCalls(SharedCaches caches, String name, Cache cache) {
     this.caches = caches;
     this.name = name;
     target = Decorators.withoutInnerProxy(cache);
     store = Decorators.unwrap(cache);
     shared = caches.share(name, store);
     entries = new StoredEntries(store, () -> shared.copies().misses());
-    proxy = Proxies.ofCache(target, exact, this);
+    proxy = Proxies.ofCache(target, this);
   }
 
   /** Returns the handler of a cache, or null unless the cache is itself the starter's proxy. */

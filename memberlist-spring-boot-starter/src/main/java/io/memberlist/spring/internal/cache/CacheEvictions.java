@@ -36,14 +36,17 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
+import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationEventPublisherAware;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.Ordered;
 
 /**
  * Proxies the cache managers and shared caches, to repeat their evictions on the other members.
@@ -55,7 +58,9 @@ import org.springframework.context.ConfigurableApplicationContext;
  * it.
  */
 public final class CacheEvictions
-    implements BeanPostProcessor,
+    implements SmartInstantiationAwareBeanPostProcessor,
+        MergedBeanDefinitionPostProcessor,
+        Ordered,
         AopInfrastructureBean,
         BeanFactoryAware,
         ApplicationEventPublisherAware,
@@ -119,6 +124,30 @@ public final class CacheEvictions
     this.cacheBeans = new CacheBeans(caches);
   }
 
+  /**
+   * Spring registers an ordered post-processor before it creates the unordered ones, which may need
+   * a manager. It later moves a {@link MergedBeanDefinitionPostProcessor} behind them, so the proxy
+   * is around their wrappers. Only the processors of scheduled methods come after it.
+   */
+  @Override
+  public int getOrder() {
+    return LOWEST_PRECEDENCE - 2;
+  }
+
+  @Override
+  public void postProcessMergedBeanDefinition(
+      RootBeanDefinition definition, Class<?> type, String beanName) {}
+
+  @Override
+  public @Nullable Class<?> predictBeanType(Class<?> type, String beanName) {
+    return cacheBeans.predictType(beanName);
+  }
+
+  @Override
+  public Object getEarlyBeanReference(Object bean, String beanName) {
+    return cacheBeans.earlyReference(bean, beanName);
+  }
+
   @Override
   public void setBeanFactory(BeanFactory beans) {
     this.beans = beans;
@@ -159,21 +188,11 @@ public final class CacheEvictions
       return;
     }
     startup.beansExist(beans);
-    cacheBeans.started();
     if (beans instanceof ConfigurableListableBeanFactory all) {
       repeats.watchExisting(all);
       TransactionManagers.watchExistingNesting(all);
     }
-    for (var manager : managers.get()) {
-      caches.add(manager);
-      if (!(manager instanceof Intercepted)) {
-        log.warn(
-            "The cache manager {} was created too early or in a parent context, so evictions made"
-                + " through its Cache API are not sent to other members; those of annotations are."
-                + " If a BeanPostProcessor depends on it, inject it there with @Lazy",
-            manager.getClass().getName());
-      }
-    }
+    managers.get().forEach(caches::add);
     for (var name : sharedStoreManagers) {
       caches.addSharedStore(managerNamed(name, beans));
     }
@@ -207,6 +226,10 @@ public final class CacheEvictions
       annotations.install(aspect, beans);
     }
     if (beans instanceof ConfigurableListableBeanFactory all) {
+      managers.get().forEach(cacheBeans::requireProxy);
+      if (!Stores.JCACHE.isEmpty()) {
+        JCacheUsers.refuse(caches, all);
+      }
       CommitRepeats.requireManager(all);
       CacheNames.check(caches, all);
       UnsharedCaches.logLeftOut(caches);

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
@@ -38,6 +39,9 @@ final class CacheNames {
   private final Set<String> words;
   private final Set<String> items;
 
+  /** The own names of the caches that a manager has returned for one of these names. */
+  private final Set<String> renamed = ConcurrentHashMap.newKeySet();
+
   CacheNames(Collection<String> typed) {
     words = new LinkedHashSet<>(NameLists.words(typed));
     items = NameLists.items(typed);
@@ -52,7 +56,17 @@ final class CacheNames {
   }
 
   boolean contains(String name) {
-    return words.contains(name) || items.contains(name);
+    return words.contains(name) || items.contains(name) || renamed.contains(name);
+  }
+
+  /** Notes a cache's own name. Returns true if that has now become part of the list. */
+  boolean renamed(String asked, String own) {
+    return contains(asked) && !contains(own) && renamed.add(own);
+  }
+
+  /** Forgets the own name of a cache that has been removed. */
+  void forget(String own) {
+    renamed.remove(own);
   }
 
   /** Returns the same text for lists that differ only in order and punctuation. */

@@ -22,8 +22,6 @@ final class CacheRuntimeHints implements RuntimeHintsRegistrar {
       hints.proxies().registerJdkProxy(role, Intercepted.class);
       reflection.registerType(role, MemberCategory.INVOKE_PUBLIC_METHODS);
     }
-    reflection.registerType(
-        FinalManagers.CurrentInjection.class, MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
     reflection.registerType(SimpleKey.class, type -> type.withField("params"));
     reflection.registerType(
         CacheAspectSupport.class,

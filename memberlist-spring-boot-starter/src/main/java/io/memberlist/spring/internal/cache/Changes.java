@@ -1,8 +1,10 @@
 package io.memberlist.spring.internal.cache;
 
+import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.spring.internal.cache.Proxies.Call;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,15 +16,15 @@ final class Changes {
   /** A change of one key or, if that is null, of the whole cache. */
   private record Change(SharedCache cache, @Nullable Object key) {}
 
-  private final SharedCaches.Host host;
+  private final BiConsumer<Eviction, Boolean> sender;
 
   /** The thread's changes in progress, which a cache that wraps another makes twice. */
   private final ScopedValue<List<Change>> making = ScopedValue.newInstance();
 
   private final ScopedValue<Boolean> applying = ScopedValue.newInstance();
 
-  Changes(SharedCaches.Host host) {
-    this.host = host;
+  Changes(BiConsumer<Eviction, Boolean> sender) {
+    this.sender = sender;
   }
 
   /** Runs a call that changes one key or, if that is null, the whole cache. */
@@ -49,7 +51,7 @@ final class Changes {
       boolean deferred = Decorators.defers(call.target(), call.name());
       for (var change : changes) {
         if (!outer.contains(change)) {
-          host.send(change.cache.evictionOf(change.key), deferred);
+          sender.accept(change.cache.evictionOf(change.key), deferred);
         }
       }
     }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import org.hibernate.StatelessSession;
 import org.hibernate.cache.spi.DomainDataRegion;
 import org.hibernate.cache.spi.access.CachedDomainDataAccess;
 import org.hibernate.cache.spi.access.CollectionDataAccess;
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Whatever the concurrency strategy, Hibernate ends each update or deletion with {@code
  * afterUpdate}, {@code unlockItem} or {@code unlockRegion} once its transaction is complete, so
- * those calls send the evictions. A {@code StatelessSession} without a transaction never makes
- * them, and ends with {@code remove}.
+ * those calls send the evictions. A {@code StatelessSession} may make them before the transaction
+ * of its connection ends, or never, so its {@code remove} and {@code removeAll} send too.
  */
 final class DataRegion implements Region {
 
@@ -94,10 +95,14 @@ final class DataRegion implements Region {
         case "afterUpdate", "unlockItem" ->
             owner.send(name, textOrClear(arguments[1], access, role, tenantOf(arguments[0])));
         case "remove" -> {
-          if (arguments[0] instanceof SharedSessionContractImplementor session
-              && !session.isTransactionInProgress()) {
-            var key = textOrClear(arguments[1], access, role, tenantOf(session));
-            owner.sendAfterCompletion(name, key);
+          if (arguments[0] instanceof StatelessSession session) {
+            owner.sendAfterCompletion(
+                name, textOrClear(arguments[1], access, role, tenantOf(session)));
+          }
+        }
+        case "removeAll" -> {
+          if (arguments[0] instanceof StatelessSession) {
+            owner.sendAfterCompletion(name, null);
           }
         }
         case "unlockRegion" -> owner.send(name, null);

@@ -21,7 +21,23 @@ final class HiddenMethods extends GenericApplicationContext {
     this.application = application;
   }
 
-  static void register(String name, Object bean, ConfigurableApplicationContext application) {
+  /** Spring itself registers the methods that the proxy has, so it must have all or none. */
+  static void register(
+      String name, Object bean, Object proxy, ConfigurableApplicationContext application) {
+    var declaring = ProxyLimits.typesWithMethodsForSpring(bean);
+    if (declaring.stream().allMatch(each -> each.isInstance(proxy))) {
+      return;
+    }
+    if (declaring.stream().anyMatch(each -> each.isInstance(proxy))
+        || !application.getBeanFactory().getMergedBeanDefinition(name).isSingleton()) {
+      throw new IllegalStateException(
+          "The cache manager class "
+              + bean.getClass().getName()
+              + " cannot be extended, so with memberlist.cache-eviction.enabled=true its own"
+              + " @Scheduled and @EventListener methods are not called. Move them to another bean,"
+              + " or "
+              + Proxies.remedy(bean.getClass()));
+    }
     application
         .getBeansOfType(ScheduledAnnotationBeanPostProcessor.class, false, false)
         .forEach((unused, jobs) -> jobs.postProcessAfterInitialization(bean, name));

@@ -13,7 +13,6 @@ final class ManagerCalls implements Proxies.Advice {
 
   private final SharedCaches caches;
   private final CacheProxies proxies;
-  private final CacheProxies exactProxies;
   private final String beanName;
 
   /** The caches of earlier resets, which the manager may no longer list. */
@@ -22,7 +21,6 @@ final class ManagerCalls implements Proxies.Advice {
   ManagerCalls(SharedCaches caches, CacheProxies proxies, String beanName) {
     this.caches = caches;
     this.proxies = proxies;
-    this.exactProxies = caches.exactProxies();
     this.beanName = beanName;
   }
 
@@ -39,10 +37,14 @@ final class ManagerCalls implements Proxies.Advice {
     }
     var result = call.proceed();
     if (result instanceof Cache cache) {
-      var declared = call.method().getReturnType();
-      var proxy = proxies.apply(cache);
-      proxy = declared.isInstance(proxy) ? proxy : exactProxies.apply(cache);
-      return declared.isInstance(proxy) ? proxy : cache;
+      var asked = arguments.length == 1 && arguments[0] instanceof String name ? name : null;
+      var proxy = proxies.of(asked, cache);
+      if (!call.method().getReturnType().isInstance(proxy)) {
+        throw new IllegalStateException(
+            "Cache eviction cannot see the evictions of the cache that %s returns. Return a Cache, or %s"
+                .formatted(call.method(), Proxies.remedy(cache.getClass())));
+      }
+      return proxy;
     }
     return result;
   }

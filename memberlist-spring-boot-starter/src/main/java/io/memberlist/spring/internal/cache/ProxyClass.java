@@ -17,8 +17,7 @@ import org.springframework.util.ReflectionUtils;
  * <ol>
  *   <li>Spring's caches have final getters, whose fields their constructor sets.
  *   <li>A class of the application may {@linkplain ProxyLimits#usesFieldsOfProxy use the proxy's
- *       fields}. If it must be extended nonetheless, as for a bean, they are copied by reflection.
- *       Java 26 and newer warn of that or forbid it.
+ *       fields}. They are then copied by reflection. Java 26 and newer warn of that or forbid it.
  * </ol>
  */
 record ProxyClass(Class<?> type, List<CacheConstructor> constructors, List<Field> copied) {

@@ -5,6 +5,7 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -62,6 +63,11 @@ final class SecondLevel {
     var units = Hibernate.unshared(beans);
     units.forEach(unit -> unit.regions.removeIf(excluded::contains));
     return units.stream().filter(unit -> !unit.regions.isEmpty()).toList();
+  }
+
+  /** Returns the names of the caches behind all regions, with the prefix that they may have. */
+  static Set<String> regions(ConfigurableListableBeanFactory beans) {
+    return PRESENT ? Hibernate.regions(beans) : Set.of();
   }
 
   /** Loaded only if Hibernate is present. */
@@ -142,22 +148,41 @@ final class SecondLevel {
 
     static List<Unshared> unshared(ConfigurableListableBeanFactory beans) {
       var unshared = new ArrayList<Unshared>();
+      factoriesIn(beans)
+          .forEach((name, factory) -> {
+            var regions = new TreeSet<>(factory.getCache().getCacheRegionNames());
+            var regionFactory = factory.getCache().getRegionFactory();
+            if (!(regionFactory instanceof SharedRegionFactory ours)) {
+              var selector = factory.getServiceRegistry().requireService(StrategySelector.class);
+              boolean local = isLocal(regionFactory, selector, factory.getProperties());
+              unshared.add(new Unshared(name, regions, local));
+            } else if (!ours.isShared()) {
+              unshared.add(new Unshared(name, regions, true));
+            }
+          });
+      return unshared;
+    }
+
+    static Set<String> regions(ConfigurableListableBeanFactory beans) {
+      var names = new TreeSet<String>();
+      for (var factory : factoriesIn(beans).values()) {
+        var cache = factory.getCache();
+        cache.getCacheRegionNames().forEach(it -> names.add(cache.getRegionFactory().qualify(it)));
+      }
+      return names;
+    }
+
+    /** Returns the factories that have a second-level cache, by their bean names. */
+    private static Map<String, SessionFactoryImplementor> factoriesIn(
+        ConfigurableListableBeanFactory beans) {
+      var factories = new LinkedHashMap<String, SessionFactoryImplementor>();
       for (var name : beans.getBeanNamesForType(EntityManagerFactory.class, false, false)) {
         var factory = beans.containsSingleton(name) ? sessionFactoryOf(beans.getBean(name)) : null;
-        if (factory == null || factory.getCache().getCacheRegionNames().isEmpty()) {
-          continue;
-        }
-        var regions = new TreeSet<>(factory.getCache().getCacheRegionNames());
-        var regionFactory = factory.getCache().getRegionFactory();
-        if (!(regionFactory instanceof SharedRegionFactory ours)) {
-          var selector = factory.getServiceRegistry().requireService(StrategySelector.class);
-          boolean local = isLocal(regionFactory, selector, factory.getProperties());
-          unshared.add(new Unshared(name, regions, local));
-        } else if (!ours.isShared()) {
-          unshared.add(new Unshared(name, regions, true));
+        if (factory != null && !factory.getCache().getCacheRegionNames().isEmpty()) {
+          factories.put(name, factory);
         }
       }
-      return unshared;
+      return factories;
     }
 
     private static @Nullable SessionFactoryImplementor sessionFactoryOf(Object bean) {

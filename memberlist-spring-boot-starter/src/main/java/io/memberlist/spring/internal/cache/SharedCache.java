@@ -90,10 +90,8 @@ final class SharedCache {
     return removed;
   }
 
-  /** Empties the caches, because code that still has one gets no evictions until it next stores. */
-  void remove() {
+  void markRemoved() {
     removed = true;
-    clear();
   }
 
   List<Region> regions() {
@@ -321,7 +319,8 @@ final class SharedCache {
     }
   }
 
-  private List<Cache> instances() {
+  /** Returns the caches to which received evictions apply. */
+  List<Cache> instances() {
     var all = new ArrayList<>(managers.cachesNamed(name));
     all.addAll(seen);
     return all.stream().distinct().filter(isEvicted).toList();

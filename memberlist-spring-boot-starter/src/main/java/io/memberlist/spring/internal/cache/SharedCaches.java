@@ -94,7 +94,7 @@ final class SharedCaches implements LocalCaches {
     this.listed = new CacheNames(names);
     this.excluded = new CacheNames(exclude);
     this.host = host;
-    this.changes = new Changes(host);
+    this.changes = new Changes(this::send);
     listed.words().stream().filter(this::selects).forEach(this::share);
   }
 
@@ -111,8 +111,10 @@ final class SharedCaches implements LocalCaches {
           copies.loaderFound();
         }
         cache = new SharedCache(name, managers, this::isEvicted, copies, changes);
-        caches.put(name, cache);
-        watchers.forEach(watcher -> watcher.shared.accept(name));
+        if (!excluded.contains(name)) {
+          caches.put(name, cache);
+          watchers.forEach(watcher -> watcher.shared.accept(name));
+        }
       }
       return cache;
     }
@@ -134,12 +136,44 @@ final class SharedCaches implements LocalCaches {
         || !managers.cachesNamed(name).isEmpty()) {
       return;
     }
+    listed.forget(name);
+    letGo(cache);
+    // Code that still has the cache gets no evictions until it next stores.
+    cache.clear();
+  }
+
+  private void letGo(SharedCache cache) {
     synchronized (watchers) {
-      if (caches.remove(name, cache)) {
-        watchers.forEach(watcher -> watcher.removed.accept(name));
+      if (caches.remove(cache.name(), cache)) {
+        watchers.forEach(watcher -> watcher.removed.accept(cache.name()));
       }
     }
-    cache.remove();
+    cache.markRemoved();
+  }
+
+  /**
+   * Notes that a cache has another name than the one that was asked for, so that the properties
+   * match both. A manager behind the one that was asked may have shared it already.
+   */
+  void renamed(String asked, String own) {
+    listed.renamed(asked, own);
+    if (excluded.renamed(asked, own)) {
+      named(List.of(own)).forEach(this::letGo);
+    }
+  }
+
+  /** Like that, for a resolver that has returned a cache for each name. Runs on every hit. */
+  void renamed(Set<String> asked, Collection<? extends Cache> resolved) {
+    if (asked.size() == resolved.size() && !(listed.isEmpty() && excluded.isEmpty())) {
+      var names = asked.iterator();
+      for (var cache : resolved) {
+        var name = names.next();
+        var own = cache.getName();
+        if (own != null && !asked.contains(own)) {
+          renamed(name, own);
+        }
+      }
+    }
   }
 
   /** Reports the name of each current and future shared cache, and of each that is removed. */
@@ -215,7 +249,18 @@ final class SharedCaches implements LocalCaches {
 
   /** Returns whether received evictions apply to this cache, provided that its name is shared. */
   private boolean isEvicted(Cache store) {
-    return listed.isEmpty() ? managers.isLocal(store) : !managers.isSharedStore(store);
+    return !excluded.contains(Objects.toString(store.getName()))
+        && (listed.isEmpty() ? managers.isLocal(store) : !managers.isSharedStore(store));
+  }
+
+  /** Returns whether a manager has a shared cache, or may create one. */
+  boolean mayShareCachesOf(CacheManager manager) {
+    var names = manager.getCacheNames();
+    return (names.isEmpty() && Stores.createsLocalCaches(manager))
+        || names.stream()
+            .filter(this::isShared)
+            .map(manager::getCache)
+            .anyMatch(cache -> cache != null && isEvicted(Decorators.unwrap(cache)));
   }
 
   CacheNames listed() {
@@ -246,7 +291,13 @@ final class SharedCaches implements LocalCaches {
   }
 
   void send(Eviction eviction) {
-    host.send(eviction, false);
+    send(eviction, false);
+  }
+
+  private void send(Eviction eviction, boolean deferred) {
+    if (!excluded.contains(eviction.cache())) {
+      host.send(eviction, deferred);
+    }
   }
 
   void sendClear(String name) {
@@ -312,7 +363,7 @@ final class SharedCaches implements LocalCaches {
       var own = proxies();
       return Proxies.ofManager(manager, new ManagerCalls(this, own, beanName), own);
     }
-    return bean instanceof Cache cache ? exactProxies().apply(cache) : bean;
+    return bean instanceof Cache cache ? proxies().of(null, cache) : bean;
   }
 
   /** Registers a manager, so that received evictions apply to its caches. */
@@ -347,15 +398,7 @@ final class SharedCaches implements LocalCaches {
   }
 
   CacheProxies proxies() {
-    return watched(new CacheProxies(this, false));
-  }
-
-  /** Like {@link #proxies}, for caches that the application declares by their class. */
-  CacheProxies exactProxies() {
-    return watched(new CacheProxies(this, true));
-  }
-
-  private CacheProxies watched(CacheProxies own) {
+    var own = new CacheProxies(this);
     proxies.add(own);
     return own;
   }

@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.cluster.internal.eviction.Eviction;
 import java.util.Collection;
@@ -61,18 +62,19 @@ class CacheBeansTest extends EvictingContext {
     }
   }
 
-  @Test
-  void aFinalCacheStaysItselfAndEvictsThroughItsManager(CapturedOutput output) {
-    start(WithFinalCache.class);
-    var cache = context.getBean(FinalCache.class);
+  static class ListeningCache {
+    @Bean
+    Cache listening() {
+      return new FinalCache();
+    }
+  }
 
-    context.publishEvent("tea");
-    assertThat(cache.get("tea", String.class)).isEqualTo("heard");
-    context.getBean(CacheManager.class).getCache("prices").evict("tea");
-
-    assertThat(cache.get("tea")).isNull();
-    assertThat(sent).containsExactly(TEA);
-    assertThat(output.getOut()).containsOnlyOnce("The cache bean 'prices' cannot have a proxy");
+  @ParameterizedTest
+  @ValueSource(classes = {WithFinalCache.class, ListeningCache.class, Counting.class})
+  void aCacheBeanThatNoProxyCanReplaceStopsTheStartup(Class<?> beans) {
+    assertThatThrownBy(() -> start(beans))
+        .rootCause()
+        .hasMessageContainingAll("evictions of the cache bean", "non-final", "exclude");
   }
 
   static class DeclaredAsCaches {
@@ -91,23 +93,16 @@ class CacheBeansTest extends EvictingContext {
     Cache advised() {
       return (Cache) new ProxyFactory(new Plain()).getProxy();
     }
-
-    @Bean
-    Cache listening() {
-      return new FinalCache();
-    }
   }
 
   @Test
-  void aFinalCacheThatIsDeclaredAsACacheHasAProxyUnlessThatHidesItsListeners() {
+  void aFinalCacheThatIsDeclaredAsACacheHasAProxy() {
     start(DeclaredAsCaches.class, CaffeineCacheManager.class);
 
     context.getBean("plain", Cache.class).evict("tea");
     context.getBean("advised", Cache.class).evict("tea");
-    context.publishEvent("rum");
 
     assertThat(sent).containsExactly(TEA, TEA);
-    assertThat(context.getBean("listening", Cache.class).get("rum")).isNotNull();
   }
 
   static class Counting extends ConcurrentMapCache {
@@ -126,16 +121,6 @@ class CacheBeansTest extends EvictingContext {
     final int puts() {
       return puts;
     }
-  }
-
-  @Test
-  void aFinalMethodOfACacheSeesItsCurrentFields() {
-    start(Counting.class);
-    var cache = context.getBean(Counting.class);
-
-    cache.put("tea", 1);
-
-    assertThat(cache.puts()).isOne();
   }
 
   @Qualifier("own")

@@ -103,7 +103,7 @@ class CacheChangesTest {
       return new ConcurrentMapCacheManager();
     }
 
-    /** Makes Spring create a manager before the post-processor that would give it a proxy. */
+    /** Makes Spring create a manager together with the post-processors. */
     @Bean
     static BeanPostProcessor security(@Qualifier("early") CacheManager early) {
       return new BeanPostProcessor() {};
@@ -321,9 +321,7 @@ class CacheChangesTest {
   }
 
   @Test
-  void aManagerWithoutAProxyIsReportedAndItsAnnotationsKeepTheirSettings() {
-    assertThat(startLog).containsOnlyOnce("was created too early");
-
+  void annotationsThatNameAManagerKeepTheirSettings() {
     prices.evictInEarlyManager("rum");
     assertThatIllegalStateException().isThrownBy(prices::clearEarlyManagerAndFail);
 

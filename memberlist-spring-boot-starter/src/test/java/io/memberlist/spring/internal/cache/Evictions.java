@@ -47,11 +47,19 @@ final class Evictions {
         .toList();
   }
 
+  private static LiveCaches cachesOf(ApplicationContext context) {
+    return (LiveCaches)
+        ReflectionTestUtils.getField(context.getBean(CacheEvictions.class), "liveCaches");
+  }
+
+  /** Clears the shared caches as if evictions had been lost. */
+  static void clearAll(ApplicationContext context) {
+    cachesOf(context).names().forEach(cachesOf(context)::clear);
+  }
+
   /** Applies an eviction as if another member had sent it. */
   static void receive(ApplicationContext context, Eviction eviction) {
-    var caches =
-        (LiveCaches)
-            ReflectionTestUtils.getField(context.getBean(CacheEvictions.class), "liveCaches");
+    var caches = cachesOf(context);
     if (eviction.key() == null) {
       caches.clear(eviction.cache());
     } else if (!caches.evict(eviction.cache(), eviction.key())) {

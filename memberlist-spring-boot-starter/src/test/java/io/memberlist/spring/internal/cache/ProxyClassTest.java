@@ -29,7 +29,7 @@ import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 import org.springframework.test.util.ReflectionTestUtils;
 
-/** A proxy has its target's class where that is needed or safe, and rarely its private fields. */
+/** A proxy has its target's class wherever that can be extended, and rarely its private fields. */
 class ProxyClassTest {
 
   static class Tenants extends CaffeineCacheManager {
@@ -179,7 +179,7 @@ class ProxyClassTest {
   }
 
   @Test
-  void aCacheWhoseFinalMethodWouldBeWrongIsHandedOutAsSpringsClass() {
+  void aCacheCanBeCastToTheApplicationsClass() {
     var own = new Counting();
     var manager = new SimpleCacheManager();
     manager.setCaches(List.of(own));
@@ -189,7 +189,7 @@ class ProxyClassTest {
     proxy.put("tea", null);
     proxy.evict("rum");
 
-    assertThat(proxy).isInstanceOf(ConcurrentMapCache.class).isNotInstanceOf(Counting.class);
+    assertThat(proxy).isInstanceOf(Counting.class);
     assertThat(((ConcurrentMapCache) proxy).isAllowNullValues()).isTrue();
     assertThat(proxy.getNativeCache()).isSameAs(own.getNativeCache());
     assertThat(own.puts()).isOne();

@@ -11,6 +11,8 @@ import static org.springframework.cloud.loadbalancer.core.CachingServiceInstance
 
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.events.ClusterEventCounts;
+import io.memberlist.spring.internal.events.ClusterEvents;
 import io.memberlist.spring.internal.events.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.internal.status.CacheStatus;
 import io.memberlist.spring.internal.status.FeatureStatus;
@@ -22,6 +24,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -44,9 +48,11 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.support.NoOpCache;
 import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.cache.support.SimpleCacheManager;
+import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.support.GenericApplicationContext;
 
 /** Which caches are shared, with and without a list, and what the start says of the others. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -347,6 +353,58 @@ class WhichCachesTest {
           .withPropertyValues("memberlist.cache-eviction." + remedy)
           .run(it -> assertThat(cache(it, "own")).isNotNull());
     }
+  }
+
+  /** Adds a version to each name, and lists its caches without it. */
+  record Versioned(CacheManager inner) implements CacheManager {
+    @Override
+    public Cache getCache(String name) {
+      return new TransactionAwareCacheDecorator(inner.getCache(name + "@v7"));
+    }
+
+    @Override
+    public Collection<String> getCacheNames() {
+      return inner.getCacheNames().stream().map(name -> name.replace("@v7", "")).toList();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "exclude=attempts, true", "exclude=attempts, false",
+    "exclude=attempts@v7, true", "exclude=attempts@v7, false",
+    "caches=prices, true", "caches=prices, false",
+    "caches=prices@v7, true", "caches=prices@v7, false"
+  })
+  void aPropertyMatchesTheNameThatWasAskedForOrTheCachesOwn(String property, boolean innerIsBean) {
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction." + property)
+        .withBean("inner", CacheManager.class, CaffeineCacheManager::new)
+        .withInitializer(it ->
+            ((GenericApplicationContext) it)
+                .registerBean(
+                    "outer",
+                    CacheManager.class,
+                    () ->
+                        new Versioned(
+                            innerIsBean
+                                ? it.getBean("inner", CacheManager.class)
+                                : new CaffeineCacheManager()),
+                    bean -> bean.setPrimary(true)))
+        .run(context -> {
+          var counts = context.getBean(ClusterEvents.class).counts();
+          var attempts = cache(context, "attempts");
+          var prices = cache(context, "prices");
+          attempts.evict("bob");
+          assertThat(counts.get(ClusterEventCounts.Outcome.PUBLISHED)).isZero();
+          prices.evict("rum");
+          assertThat(counts.get(ClusterEventCounts.Outcome.PUBLISHED)).isOne();
+          List.of(attempts, prices).forEach(cache -> cache.put("ann", 1));
+
+          Evictions.clearAll(context);
+
+          assertThat(attempts.get("ann")).isNotNull();
+          assertThat(prices.get("ann")).isNull();
+        });
   }
 
   @Test
