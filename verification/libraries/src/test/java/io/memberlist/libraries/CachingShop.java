@@ -23,6 +23,7 @@ import javax.cache.configuration.MutableConfiguration;
 import org.ehcache.jsr107.EhcacheCachingProvider;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
@@ -59,7 +60,7 @@ final class CachingShop implements AutoCloseable {
         }
         case EHCACHE -> {
           var stores = new EhcacheCachingProvider().getCacheManager();
-          for (var name : List.of("prices", "users", "countries")) {
+          for (var name : List.of("prices", "users", "countries", "names", "filled")) {
             stores.createCache(name, new MutableConfiguration<>());
           }
           yield new JCacheCacheManager(stores);
@@ -75,6 +76,21 @@ final class CachingShop implements AutoCloseable {
   static class Prices {
     @Cacheable(cacheNames = "prices", key = "#p0")
     public String plain(Object key, Supplier<String> load) {
+      return load.get();
+    }
+
+    @Cacheable(cacheNames = "prices", key = "#p0")
+    public <T> T byId(String key, Supplier<T> load) {
+      return load.get();
+    }
+
+    @Cacheable(cacheNames = "names", key = "#p0")
+    public <T> T byName(String key, Supplier<T> load) {
+      return load.get();
+    }
+
+    @CachePut(cacheNames = "filled", key = "#p0")
+    public <T> T fill(String key, Supplier<T> load) {
       return load.get();
     }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
@@ -234,6 +236,42 @@ class CopiesTest {
         });
   }
 
+  static Stream<Function<Instance, Object>> reads() {
+    return Stream.of(
+        each -> each.price("tea"),
+        each -> each.cache("prices").get("tea").get(),
+        each -> each.cache("prices").get("tea", String.class));
+  }
+
+  @ParameterizedTest
+  @MethodSource("reads")
+  void soIsThatOfTheStoresOwnLoaderWhichAClearSkips(Function<Instance, Object> read) {
+    shop =
+        new CachingShop(
+            () -> {
+              var manager = new CaffeineCacheManager();
+              manager.setCacheSpecification("maximumSize=10");
+              manager.setCacheLoader(key -> {
+                var value = shop.load((String) key);
+                if (shop.database.put("tea", "new") == null) {
+                  onAnotherThread(() -> {
+                    a.cache("prices").clear();
+                    shop.settle();
+                  });
+                }
+                return value;
+              });
+              return manager;
+            },
+            1);
+    a = shop.start();
+    b = shop.start();
+
+    assertThat(List.of(read.apply(b), read.apply(b), read.apply(b)))
+        .containsExactly("old", "new", "new");
+    assertThat(shop.loads).hasValue(2);
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"MAP", "ASYNC_CAFFEINE"})
   void soIsThatOfAFutureOrAMono(Kind kind) {
@@ -337,24 +375,6 @@ class CopiesTest {
     shop.settle();
     assertThat(c.cleared).containsExactly("prices NOT_OPEN", "users NOT_OPEN");
     assertThat(b.cleared).isEmpty();
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void soAreThoseOfACacheThatIsFilledByHand(Kind kind) {
-    start(kind);
-    var c =
-        shop.start(early -> {
-          early.cache("users").put("ann", "old");
-          change("users", "ann");
-        });
-
-    c.user("bob");
-    shop.settle();
-
-    assertThat(c.cache("users").get("bob")).as("the fill that shows it").isNotNull();
-    assertThat(c.user("ann")).isEqualTo("new");
-    assertThat(c.cleared).containsExactly("users NOT_OPEN");
   }
 
   @Test

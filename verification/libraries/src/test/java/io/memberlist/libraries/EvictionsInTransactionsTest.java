@@ -229,7 +229,7 @@ class EvictionsInTransactionsTest {
     } catch (IllegalTransactionStateException | UnexpectedRollbackException e) {
       // MANDATORY or NEVER has refused the call, or the method has rolled its caller back.
     }
-    cluster.advance(ofMillis(500)); // A second clear waits for the first one's cooldown.
+    cluster.advance(ofMillis(50));
     return readThere() != committedPrice()
         && here.get(KEY, this::committedPrice) == committedPrice();
   }

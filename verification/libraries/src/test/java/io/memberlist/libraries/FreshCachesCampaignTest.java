@@ -69,11 +69,10 @@ class FreshCachesCampaignTest {
     }
   }
 
-  /** Starts an instance that warms its caches up while the others go on. */
+  /** Starts an instance that warms its cache with a loader up while the others go on. */
   private Instance start() {
     return shop.start(early -> {
       KEYS.forEach(early::price);
-      KEYS.forEach(early::user);
       if (instances.size() == 3) {
         meanwhile();
       }

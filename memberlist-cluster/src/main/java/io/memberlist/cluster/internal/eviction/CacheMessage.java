@@ -15,6 +15,8 @@ import java.io.UncheckedIOException;
  * <pre>
  * 1 run number cache             clear the cache
  * 2 run number cache kind text   evict the key with type tag "kind" and value "text"
+ * 2 ... digest                   the same for a put: keep an entry whose value has that digest
+ * 2 0 0 "" way cache             the sender loads the missing entries of "cache"; see {@link Reloads}
  * 3 run number cache sender age  the member "sender" is gone, and made this, its last known
  *                                eviction from the cache, "age" nanoseconds ago
  * 4 run number ""                an echo: a member that awaits this eviction sends it to the
@@ -68,28 +70,60 @@ sealed interface CacheMessage {
     }
   }
 
+  /**
+   * Says that its sender loads the missing entries of a cache again, so that a put must reach it.
+   * It has the form of an eviction from no cache, because an unknown type would be read as a clear.
+   */
+  record Reloads(Reloading reloading) implements CacheMessage {
+    static final String BY_HAND = "reloads";
+    static final String BY_LOADER = "loads";
+
+    @Override
+    public Id id() {
+      return new Id(0, 0);
+    }
+
+    @Override
+    public String cache() {
+      return "";
+    }
+  }
+
   Id id();
 
   String cache();
 
   default byte[] encode() {
     var bytes = new ByteArrayOutputStream(64);
-    var key = this instanceof Evict evict ? evict.eviction.key() : null;
     try (var out = new DataOutputStream(bytes)) {
-      if (this instanceof Evict evict) {
-        out.writeByte(key != null ? EVICT : evict.eviction.overflow() ? OVERFLOW : CLEAR);
-      } else {
-        out.writeByte(this instanceof Echo ? ECHO : LAST_HEARD);
-      }
+      out.writeByte(
+          switch (this) {
+            case Evict(_, var eviction) when eviction.key() == null ->
+                eviction.overflow() ? OVERFLOW : CLEAR;
+            case Evict _, Reloads _ -> EVICT;
+            case LastHeard _ -> LAST_HEARD;
+            case Echo _ -> ECHO;
+          });
       out.writeLong(id().run);
       out.writeLong(id().number);
       out.writeUTF(cache());
-      if (this instanceof LastHeard last) {
-        out.writeUTF(last.gone);
-        out.writeLong(last.ageNanos);
-      } else if (key != null) {
-        out.writeUTF(key.kind());
-        out.writeUTF(key.text());
+      switch (this) {
+        case Evict(_, Eviction(_, KeyText key, _, var put)) when key != null -> {
+          out.writeUTF(key.kind());
+          out.writeUTF(key.text());
+          if (put != null) {
+            out.writeLong(put.getAsLong());
+          }
+        }
+        case Reloads(var reloading) -> {
+          out.writeUTF(reloading.byLoader() ? Reloads.BY_LOADER : Reloads.BY_HAND);
+          out.writeUTF(reloading.cache());
+        }
+        case LastHeard last -> {
+          out.writeUTF(last.gone);
+          out.writeLong(last.ageNanos);
+        }
+        case Evict _, Echo _ -> {}
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -109,8 +143,17 @@ sealed interface CacheMessage {
     return switch (type) {
       case LAST_HEARD -> new LastHeard(id, cache, in.readUTF(), in.readLong());
       case ECHO -> new Echo(id);
-      case EVICT -> new Evict(id, new Eviction(cache, new KeyText(in.readUTF(), in.readUTF())));
-      default -> new Evict(id, new Eviction(cache, null, type == OVERFLOW));
+      case EVICT -> {
+        var key = new KeyText(in.readUTF(), in.readUTF());
+        boolean byLoader = key.kind().equals(Reloads.BY_LOADER);
+        if (cache.isEmpty() && (byLoader || key.kind().equals(Reloads.BY_HAND))) {
+          yield new Reloads(new Reloading(key.text(), byLoader));
+        }
+        long digest = in.available() < Long.BYTES ? Eviction.NO_DIGEST : in.readLong();
+        yield new Evict(id, new Eviction(cache, key).sparing(digest));
+      }
+      case OVERFLOW -> new Evict(id, Eviction.overflowOf(cache));
+      default -> new Evict(id, new Eviction(cache, null));
     };
   }
 }

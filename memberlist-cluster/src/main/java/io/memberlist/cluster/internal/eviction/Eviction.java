@@ -1,6 +1,7 @@
 package io.memberlist.cluster.internal.eviction;
 
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,13 +10,36 @@ import org.jspecify.annotations.Nullable;
  * @param key null for the whole cache
  * @param overflow whether this clear stands for more keys than the sender could keep. The
  *     application has not asked for it, so the receiver announces it like any lost eviction
+ * @param put gives the digest of the value that a put has stored, which a member may keep; null for
+ *     any other eviction. It is asked when the eviction is sent, because an object may change until
+ *     its transaction commits
  */
-public record Eviction(String cache, @Nullable KeyText key, boolean overflow) {
+public record Eviction(
+    String cache, @Nullable KeyText key, boolean overflow, @Nullable LongSupplier put) {
+
+  /** Stands for the digest of a value that cannot be compared. No value has it. */
+  public static final long NO_DIGEST = 0;
 
   private static final String RESET = "reset";
 
+  private record Known(@Override long getAsLong) implements LongSupplier {}
+
   public Eviction(String cache, @Nullable KeyText key) {
-    this(cache, key, false);
+    this(cache, key, false, null);
+  }
+
+  static Eviction overflowOf(String cache) {
+    return new Eviction(cache, null, true, null);
+  }
+
+  /** Returns the digest of the value that a member may keep, or {@link #NO_DIGEST}. */
+  public long digest() {
+    return put == null ? NO_DIGEST : put.getAsLong();
+  }
+
+  /** Returns this eviction with a digest that no longer changes. */
+  public Eviction sparing(long digest) {
+    return new Eviction(cache, key, overflow, digest == NO_DIGEST ? null : new Known(digest));
   }
 
   /**

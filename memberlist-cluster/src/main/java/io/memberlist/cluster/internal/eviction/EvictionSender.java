@@ -4,6 +4,7 @@ import io.memberlist.channel.Audience;
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.internal.eviction.CacheMessage.Evict;
 import io.memberlist.cluster.internal.eviction.CacheMessage.Id;
+import io.memberlist.cluster.internal.eviction.CacheMessage.Reloads;
 import io.memberlist.internal.UntrustedText;
 import java.util.HashMap;
 import java.util.Map;
@@ -49,7 +50,20 @@ public final class EvictionSender {
   }
 
   /** Sends an eviction to the other members, without blocking. */
-  public synchronized void send(Eviction eviction) {
+  public void send(Eviction eviction) {
+    sendOrKeep(eviction.put() == null ? eviction : eviction.sparing(eviction.digest()));
+  }
+
+  /** Tells the other members that a cache reloads. Once the node starts, all count as newcomers. */
+  public synchronized void tell(Reloading cache) {
+    try {
+      receivers.send(new Reloads(cache).encode());
+    } catch (IllegalStateException _) {
+      // The node is not running.
+    }
+  }
+
+  private synchronized void sendOrKeep(Eviction eviction) {
     if (!trySend(eviction)) {
       keep(eviction);
     } else if (eviction.overflow()) {
@@ -81,7 +95,7 @@ public final class EvictionSender {
 
   private void sendWaiting() {
     if (!waiting.caches().isEmpty()) {
-      waiting.take().forEach(this::send);
+      waiting.take().forEach(this::sendOrKeep);
     }
   }
 

@@ -22,15 +22,24 @@ public interface LocalCaches {
     return List.of();
   }
 
+  /** Returns the caches of which another instance may not know that they reload here. */
+  default List<Reloading> reloading() {
+    return List.of();
+  }
+
+  /** Notes that a cache reloads on another instance. It need not exist here. */
+  default void reloadsElsewhere(Reloading cache) {}
+
   /** Removes all entries of a cache. */
   void clear(String cache);
 
   /**
    * Removes an entry, if that is possible in constant time.
    *
+   * @param spared the digest of a value that may stay, or {@link Eviction#NO_DIGEST}
    * @return false if the entry can only be removed by a {@link #search}
    */
-  boolean evict(String cache, KeyText key);
+  boolean evict(String cache, KeyText key, long spared);
 
   /** Removes entries by scanning the cache, which takes longer the larger the cache is. */
   void search(String cache, List<KeyText> keys);

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * memory. Beyond {@link #MOST_KEYS} keys of one cache, an {@linkplain Eviction#overflow overflow}
  * takes their place. Not thread-safe.
  *
- * <p>Equal evictions are kept once. If several caches are involved, one may be filled from another,
- * so a repeated eviction comes out twice: in its first place and in its last.
+ * <p>The evictions of one key are kept once: as the latest put if all are puts. If several caches
+ * are involved, one may be filled from another, so a repeated eviction comes out twice: in its
+ * first place and in its last.
  */
 public final class WaitingEvictions {
 
@@ -29,9 +30,11 @@ public final class WaitingEvictions {
     }
   }
 
+  private record Kept(Eviction eviction, Span span) {}
+
   private static final class OfCache {
-    /** The least recently repeated comes first. */
-    final Map<Eviction, Span> kept = new LinkedHashMap<>();
+    /** By the eviction without its put. The least recently repeated comes first. */
+    final Map<Eviction, Kept> kept = new LinkedHashMap<>();
 
     @Nullable Span dropped;
   }
@@ -42,10 +45,14 @@ public final class WaitingEvictions {
   public void add(Eviction eviction) {
     var cache = caches.computeIfAbsent(eviction.cache(), name -> new OfCache());
     number++;
-    cache.kept.put(eviction, new Span(number, number).with(cache.kept.remove(eviction)));
+    var plain = eviction.sparing(Eviction.NO_DIGEST);
+    var earlier = cache.kept.remove(plain);
+    var span = new Span(number, number).with(earlier == null ? null : earlier.span);
+    boolean onlyPuts = earlier == null || earlier.eviction.put() != null;
+    cache.kept.put(plain, new Kept(onlyPuts ? eviction : plain, span));
     if (cache.kept.size() > MOST_KEYS) {
       var oldest = cache.kept.values().iterator();
-      cache.dropped = oldest.next().with(cache.dropped);
+      cache.dropped = oldest.next().span.with(cache.dropped);
       oldest.remove();
     }
   }
@@ -59,19 +66,21 @@ public final class WaitingEvictions {
   public List<Eviction> since(long start) {
     var due = new TreeMap<Long, Eviction>();
     caches.forEach((name, cache) -> {
-      var evictions = cache.kept;
+      var evictions = cache.kept.values();
       if (cache.dropped != null && cache.dropped.last > start) {
-        var all = evictions.values().stream().reduce(cache.dropped, Span::with);
-        evictions = Map.of(new Eviction(name, null, true), all);
+        var all = evictions.stream().map(Kept::span).reduce(cache.dropped, Span::with);
+        evictions = List.of(new Kept(Eviction.overflowOf(name), all));
       }
-      evictions.forEach((eviction, span) -> {
+      for (var kept : evictions) {
+        var span = kept.span;
         if (span.last > start) {
-          due.put(span.last, eviction);
+          due.put(span.last, kept.eviction);
         }
         if (span.first > start && span.first < span.last && caches.size() > 1) {
-          due.put(span.first, new Eviction(name, eviction.key())); // announced only once
+          // An overflow is announced only once.
+          due.put(span.first, kept.eviction.overflow() ? new Eviction(name, null) : kept.eviction);
         }
-      });
+      }
     });
     return List.copyOf(due.values());
   }

@@ -19,7 +19,7 @@
  * <p>Two more rules keep the order:
  *
  * <ol start="4">
- *   <li>An eviction is not applied before an earlier clear from its sender: {@code EvictionQueues}.
+ *   <li>Evictions are applied in the order of their arrival: {@code EvictionQueue}.
  *   <li>An application's cluster event carries a mark, and waits until that eviction and all
  *       earlier ones are applied or covered by a clear, but at most a second: {@code EventGate}. A
  *       receiver that cannot tell whether the eviction will arrive sends an echo.
@@ -39,8 +39,7 @@
  *   <li><i>mark</i>: the ID and age of a sender's latest eviction, attached to an event.
  *   <li><i>echo</i>: a message from a receiver that the sender of evictions returns on the eviction
  *       channel, to show that its earlier evictions are no longer in flight.
- *   <li><i>cooldown</i> ({@code rest} in identifiers): the minimum time between two clears or scans
- *       of a cache.
+ *   <li><i>put</i>: an eviction with the <i>digest</i> of the new value, which spares an equal one.
  * </ul>
  */
 @NullMarked

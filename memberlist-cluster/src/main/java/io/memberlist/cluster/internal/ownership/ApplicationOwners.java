@@ -4,6 +4,7 @@ import io.memberlist.Node;
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.Owners;
 import io.memberlist.cluster.Shards;
+import io.memberlist.cluster.internal.CodeRun;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -148,6 +149,7 @@ final class ApplicationOwners implements Owners {
 
     @Override
     public Set<Integer> mine() {
+      CodeRun.askedForWork();
       mineCalled.run();
       return share.apply(set);
     }

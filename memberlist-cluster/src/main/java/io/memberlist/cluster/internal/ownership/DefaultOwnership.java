@@ -7,6 +7,7 @@ import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.cluster.Owners;
 import io.memberlist.cluster.OwnershipChange;
 import io.memberlist.cluster.Shards;
+import io.memberlist.cluster.internal.CodeRun;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -52,6 +53,7 @@ public final class DefaultOwnership implements ManagedOwnership {
 
   @Override
   public boolean isMine(String key) {
+    CodeRun.askedForWork();
     long hash = Hash.ofKey(key);
     participant.noteIfAskedEarly();
     return participant.share().contains(hash);

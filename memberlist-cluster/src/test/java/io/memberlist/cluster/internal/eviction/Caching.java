@@ -38,7 +38,7 @@ public final class Caching implements LocalCaches, EvictionChannel.Listener {
   }
 
   public void change(String cache, String key) {
-    evict(cache, new KeyText("text", key));
+    evict(cache, new KeyText("text", key), Eviction.NO_DIGEST);
     written.add(key);
     sender.accept(cache, key);
   }
@@ -56,7 +56,7 @@ public final class Caching implements LocalCaches, EvictionChannel.Listener {
   }
 
   @Override
-  public boolean evict(String cache, KeyText key) {
+  public boolean evict(String cache, KeyText key, long spared) {
     heard.add(key.text());
     cached.remove(key.text());
     return true;

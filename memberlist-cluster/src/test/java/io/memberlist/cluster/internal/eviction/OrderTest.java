@@ -60,7 +60,7 @@ class OrderTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void listenersReadNoOldValueAndClearsKeepTheirLimits(long seed) {
+  void listenersReadNoOldValue(long seed) {
     start(seed);
     var writers = List.of(a, join("c", "shop", false));
     cluster.latency(ofMillis(1), ofMillis(30));
@@ -69,7 +69,6 @@ class OrderTest {
     var keys = List.of("tea", "rum");
     var old = new ArrayList<Integer>();
     b.listener = version -> old.add(b.read(keys.get(version % 2)) < version ? version : null);
-    var begin = cluster.now();
 
     for (int version = 2; version < 302; version++) {
       var key = keys.get(version % 2);
@@ -87,26 +86,22 @@ class OrderTest {
     assertThat(b.heard.stream().filter(version -> version % 2 == 0)).isSorted();
     assertThat(b.heard.stream().filter(version -> version % 2 == 1)).isSorted();
     assertThat(b.caches.get(OUTER)).isEqualTo(database);
-    long most = cluster.now().minus(begin).dividedBy(ofMillis(200));
-    assertThat((long) Collections.frequency(b.changes, "clear inner")).isBetween(1L, most);
-    assertThat((long) Collections.frequency(b.changes, "clear outer")).isBetween(1L, most);
   }
 
   @Test
-  void anEvictionWaitsForAnEarlierClearOfItsSenderOnly() {
+  void quickClearsDelayNeitherEvictionsNorEvents() {
     startInTouch();
-    var c = join("c", "shop", false);
+    b.listener = event -> b.changes.add("event");
     a.send(INNER, null);
+    cluster.advance(AT_ONCE);
     a.send(INNER, null);
     a.send(OUTER, "tea");
     a.send(INNER, null);
+    a.publish(1);
     cluster.advance(AT_ONCE);
-    c.send(OUTER, "rum");
-    cluster.advance(ofSeconds(2));
 
     assertThat(b.changes)
-        .containsExactly(
-            "clear inner", "evict outer rum", "clear inner", "evict outer tea", "clear inner");
+        .containsExactly("clear inner", "clear inner", "evict outer tea", "clear inner", "event");
   }
 
   @Test

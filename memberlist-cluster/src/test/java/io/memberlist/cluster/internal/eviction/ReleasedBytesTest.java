@@ -33,10 +33,31 @@ class ReleasedBytesTest {
         "0200000000000000070000000000000008000670726963657300047465787400076772c3b6c39f65");
   }
 
+  /** The release ignores what follows a key. */
+  @Test
+  void aPutIsAnEvictionAndItsDigest() throws IOException {
+    assertReleased(
+        new Evict(ID, new Eviction("prices", new KeyText("text", "größe")).sparing(9)),
+        "0200000000000000070000000000000008000670726963657300047465787400076772c3b6c39f65"
+            + "0000000000000009");
+  }
+
+  /** The release passes over an eviction from a cache that it does not have. */
+  @Test
+  void aNoticeIsAnEvictionFromNoCache() throws IOException {
+    var start = "02" + "00".repeat(16) + "0000";
+    assertReleased(
+        new CacheMessage.Reloads(new Reloading("prices", false)),
+        start + "000772656c6f616473" + "0006707269636573");
+    assertReleased(
+        new CacheMessage.Reloads(new Reloading("prices", true)),
+        start + "00056c6f616473" + "0006707269636573");
+  }
+
   @Test
   void aClearInPlaceOfTooManyKeys() throws IOException {
     assertReleased(
-        new Evict(ID, new Eviction("prices", null, true)),
+        new Evict(ID, Eviction.overflowOf("prices")),
         "05000000000000000700000000000000080006707269636573");
   }
 

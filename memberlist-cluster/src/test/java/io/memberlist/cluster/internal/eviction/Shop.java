@@ -137,7 +137,7 @@ final class Shop implements AutoCloseable {
     }
 
     @Override
-    public boolean evict(String cache, KeyText key) {
+    public boolean evict(String cache, KeyText key, long spared) {
       if (findsKeysAtOnce) {
         prices.remove(key.text());
       }

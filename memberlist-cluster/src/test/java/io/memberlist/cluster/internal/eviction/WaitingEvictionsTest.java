@@ -15,6 +15,17 @@ class WaitingEvictionsTest {
   }
 
   @Test
+  void thePutsOfAKeyAreKeptAsTheLatestUnlessItIsAlsoEvicted() {
+    var waiting = new WaitingEvictions();
+    var tea = new Eviction("prices", new KeyText("text", "tea"));
+    var rum = new Eviction("prices", new KeyText("text", "rum"));
+
+    List.of(tea.sparing(1), tea.sparing(2), rum, rum.sparing(3)).forEach(waiting::add);
+
+    assertThat(waiting.take()).containsExactly(tea.sparing(2), rum);
+  }
+
+  @Test
   void oneCachesRepeatedKeyIsSentOnce() {
     for (int i = 0; i < 2 * MOST_KEYS; i++) {
       waiting.add(of("prices", "tea"));
@@ -39,7 +50,7 @@ class WaitingEvictionsTest {
       waiting.add(of("prices", i));
     }
 
-    assertThat(waiting.since(0)).containsExactly(new Eviction("prices", null, true));
+    assertThat(waiting.since(0)).containsExactly(Eviction.overflowOf("prices"));
     assertThat(waiting.since(1)).hasSize(MOST_KEYS).noneMatch(Eviction::overflow);
   }
 }

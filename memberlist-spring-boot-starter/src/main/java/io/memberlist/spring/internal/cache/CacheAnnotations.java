@@ -137,7 +137,7 @@ final class CacheAnnotations {
     var usual = intercept(Objects.requireNonNull(aspect.getCacheResolver()));
     var operations = new Operations(Objects.requireNonNull(aspect.getCacheOperationSource()));
     if (beans instanceof ConfigurableListableBeanFactory all) {
-      caches.addLoaded(CacheNames.loaded(operations.source, all));
+      caches.reloads().annotated(CacheNames.loaded(operations.source, all));
     }
     var named = new ConcurrentHashMap<String, CacheResolver>();
     aspect.setCacheResolver(context -> {

@@ -24,6 +24,12 @@ final class CacheBeans {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
+  /**
+   * The bean with which a test replaces others, as by {@code @TestBean}, past all post-processors.
+   */
+  private static final String OVERRIDES =
+      "org.springframework.test.context.bean.override.internalBeanOverrideRegistry";
+
   private final SharedCaches caches;
 
   /** The early references handed out to resolve circular dependencies, by bean name. */
@@ -92,7 +98,8 @@ final class CacheBeans {
 
   /** Refuses a manager of shared caches that no post-processor of this context has seen. */
   void requireProxy(CacheManager manager) {
-    if (!(manager instanceof Intercepted) && caches.mayShareCachesOf(manager)) {
+    boolean mayBeOfTest = beans != null && beans.containsBean(OVERRIDES);
+    if (!(manager instanceof Intercepted) && !mayBeOfTest && caches.mayShareCachesOf(manager)) {
       throw new IllegalStateException(
           "Cache eviction cannot see the evictions of the cache manager "
               + manager.getClass().getName()

@@ -1,8 +1,8 @@
 package io.memberlist.spring.internal.cache;
 
-import io.memberlist.spring.internal.cache.Copies.Fill;
-import io.memberlist.spring.internal.cache.Copies.Plain;
-import io.memberlist.spring.internal.cache.Misses.Miss;
+import io.memberlist.cluster.internal.CodeRun.Runners;
+import io.memberlist.spring.internal.cache.Copies.Filling;
+import io.memberlist.spring.internal.cache.LastRead.Kind;
 import io.memberlist.spring.internal.cache.Proxies.Call;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +20,14 @@ final class CacheCalls implements Proxies.CacheAdvice {
   private final Cache target;
 
   private final Cache store;
-  private final StoredEntries entries;
+  private final boolean storeLoads;
+
+  /** Keeps the misses of two layers with one name apart. A remote store may have many objects. */
+  private final int layer;
+
+  @SuppressWarnings("ThreadLocalUsage") // Each cache has its own.
+  private final ThreadLocal<LastRead> lastRead = ThreadLocal.withInitial(LastRead::new);
+
   private final Cache proxy;
   private volatile SharedCache shared;
 
@@ -30,7 +37,8 @@ final class CacheCalls implements Proxies.CacheAdvice {
     target = Decorators.withoutInnerProxy(cache);
     store = Decorators.unwrap(cache);
     shared = caches.share(name, store);
-    entries = new StoredEntries(store, () -> shared.copies().misses());
+    storeLoads = Store.of(store).loads();
+    layer = System.identityHashCode(Store.of(store).isLocal() ? store : store.getClass());
     proxy = Proxies.ofCache(target, this);
   }
 
@@ -64,9 +72,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
   /** Like {@link #shared}, for a call that has a loader. */
   SharedCache sharedWithLoader() {
     var known = shared();
-    if (!known.copies().hasLoader()) {
-      caches.loaderFound(known);
-    }
+    caches.reloads().filled(known, Filling.BY_LOADER);
     return known;
   }
 
@@ -95,7 +101,10 @@ final class CacheCalls implements Proxies.CacheAdvice {
       }
       return call.method().getReturnType() == boolean.class ? false : null;
     }
-    return caches.changes().make(call, shared(), key);
+    if (key != null) {
+      shared().copies().misses().supersede(fingerprint(key));
+    }
+    return caches.changes().evict(call, shared(), key);
   }
 
   private @Nullable Object read(Call call, Object key) throws Throwable {
@@ -108,50 +117,83 @@ final class CacheCalls implements Proxies.CacheAdvice {
     if (async && second instanceof Supplier<?> loader) {
       return sharedWithLoader().loads().retrieve(call, store, key, loader);
     }
-    long moment = entries.moment();
+    long moment = shared().copies().moment();
     var result = call.proceed();
     if (async && result instanceof CompletableFuture<?> later) {
+      mayHaveLoaded(key, later, moment);
       return call.method().getReturnType() == CompletableFuture.class ? watch(key, later) : later;
     }
-    noteRead(key, result, second instanceof Class, moment);
+    boolean typed = second instanceof Class;
+    if (result == null) {
+      readNull(key, typed, moment);
+    } else {
+      hit(key, !typed && result instanceof Cache.ValueWrapper it ? it.get() : result, moment);
+    }
     return result;
   }
 
   @Override
   public Cache.@Nullable ValueWrapper get(Object key) {
-    long moment = entries.moment();
+    long moment = shared().copies().moment();
     var found = target.get(key);
     if (found == null) {
       missed(key);
     } else {
-      entries.hit(key, found.get(), moment);
+      hit(key, found.get(), moment);
     }
     return found;
   }
 
   @Override
   public @Nullable Object get(Object key, @Nullable Class<?> type) {
-    long moment = entries.moment();
+    long moment = shared().copies().moment();
     var value = target.get(key, type);
-    noteRead(key, value, true, moment);
+    if (value == null) {
+      readNull(key, true, moment);
+    } else {
+      hit(key, value, moment);
+    }
     return value;
   }
 
   @Override
   public @Nullable Object get(Object key, Callable<?> loader) {
-    return sharedWithLoader().loads().get(target, store, key, loader);
+    var known = sharedWithLoader();
+    long moment = known.copies().moment();
+    var value = known.loads().get(target, store, key, loader);
+    lastRead.get().note(Kind.HIT, key, value, moment);
+    return value;
   }
 
-  private void noteRead(Object key, @Nullable Object result, boolean typed, long moment) {
-    if (result == null) {
-      // A typed read also returns null for a null that is cached.
-      if (!typed || !entries.isKnownToHave(key)) {
-        missed(key);
-      }
-    } else {
-      entries.hit(
-          key, !typed && result instanceof Cache.ValueWrapper it ? it.get() : result, moment);
+  /** Notes a read that began at a moment and has found a value. */
+  void hit(Object key, @Nullable Object value, long moment) {
+    var last = lastRead.get();
+    if (last.was(Kind.MISS, key)) {
+      shared().copies().misses().supersede(fingerprint(key));
     }
+    last.note(Kind.HIT, key, value, moment);
+    mayHaveLoaded(key, value, moment);
+  }
+
+  /** A store's own load looks like a hit, and a clear skips the entry that it is loading. */
+  void mayHaveLoaded(Object key, @Nullable Object value, long moment) {
+    if (storeLoads) {
+      shared().discardIfOutdated(store, key, value, moment);
+    }
+  }
+
+  /** A typed read also returns null for a null that is cached. */
+  private void readNull(Object key, boolean typed, long moment) {
+    if (typed && isKnownToHave(key)) {
+      hit(key, null, moment);
+    } else {
+      missed(key);
+    }
+  }
+
+  private boolean isKnownToHave(Object key) {
+    var entries = Store.of(store);
+    return entries.isLocal() && entries.contains(key);
   }
 
   /** Other stores than maps and Caffeine may report a miss only when the future completes. */
@@ -168,48 +210,91 @@ final class CacheCalls implements Proxies.CacheAdvice {
   private void missed(Object key) {
     var known = shared();
     known.learn(key);
-    known.copies().misses().addByHand(key);
+    known.copies().misses().add(fingerprint(key), known.copies().moment());
+    lastRead.get().note(Kind.MISS, key, null, Copies.NEVER);
+  }
+
+  private long fingerprint(Object key) {
+    return KeyCodec.fingerprint(key) + layer;
   }
 
   private @Nullable Object put(Call call, Object key, @Nullable Object value) throws Throwable {
     var known = shared();
+    var copies = known.copies();
     known.learn(key);
     if (caches.changes().isMaking(known, key)) {
-      return call.proceed(); // It is a @CachePut, or an outer cache has classified it.
+      // It is a @CachePut, or an outer cache has found it to be a change.
+      copies.misses().supersede(fingerprint(key));
+      return call.proceed();
     }
+    var runners = caches.runners();
+    var miss = copies.misses().take(fingerprint(key), runners == Runners.ONE);
+    boolean loaded = miss != null && miss.answered();
+    if (loaded && miss.own()) {
+      caches
+          .reloads()
+          .filled(known, runners == Runners.ONE ? Filling.BY_REQUESTS : Filling.BY_COMMON_CODE);
+    }
+    var read = lastRead.get();
+    long readAt = miss != null ? miss.moment() : read.momentOf(Kind.HIT, key, value);
     boolean replaces = call.name().equals("put");
-    var readAt = entries.readAt(key, value);
-    var put = known.copies().classify(key, value, entries.replacedBy(key, value));
-    if (known.dropEarlyEntriesBeforePut()) {
-      caches.droppedEarlyEntries(known);
+    boolean mayChange = replaces && !loaded && runners != Runners.ALL;
+    boolean reloaded = copies.anywhere().reloads();
+    boolean sent = mayChange && copies.isSent(runners, () -> mayBeState(key, value, read));
+    var result = sent ? caches.changes().put(call, known, false) : call.proceed();
+    if (mayChange && !sent && !reloaded) {
+      afterPut(
+          true,
+          () -> {
+            copies.unsent().add(key);
+            caches.changes().sendUnsent(known);
+          });
     }
-    var result =
-        put == Plain.CHANGE && replaces && known.canSendPut(key)
-            ? caches.changes().make(call, known, key)
-            : call.proceed();
-    if (put instanceof Fill fill) {
-      filled(known, key, fill.miss(), replaces);
-    } else if (readAt.isPresent()) {
-      afterPut(replaces, () -> known.endPutBack(store, key, readAt.getAsLong()));
+    read.note(Kind.PUT, key, value, copies.moment());
+    boolean isCopy =
+        miss != null ? copies.anywhere() != Filling.UNKNOWN : copies.anywhere().reloads();
+    if (isCopy && readAt != Copies.NEVER) {
+      afterPut(replaces, () -> known.discardIfOutdated(store, key, value, readAt));
     }
     return result;
   }
 
   /**
-   * Discards a fill that is outdated. This comes after the put, so that an eviction either finds
-   * the entry or is noticed here.
+   * Returns whether a put counts, or puts back the object that the entry holds. Only maps and
+   * Caffeine can show that object. For other stores, the thread's last read stands for it.
+   */
+  @SuppressWarnings("ReferenceEquality") // An entity may equal its old version.
+  private boolean mayBeState(Object key, @Nullable Object value, LastRead read) {
+    boolean wasHeld = read.was(Kind.HIT, key) || read.was(Kind.PUT, key);
+    if (Store.of(store).isLocal() ? !isKnownToHave(key) : !wasHeld) {
+      return false;
+    } else if (value instanceof Integer || value instanceof Long) {
+      return true;
+    } else if (Stores.showsValues(store)) {
+      var held = Stores.peek(store, key);
+      return held != null && held.get() == value;
+    }
+    long readAt =
+        Math.min(read.momentOf(Kind.HIT, key, value), read.momentOf(Kind.PUT, key, value));
+    return readAt != Copies.NEVER
+        && !shared().copies().isChanged(readAt, key, Thread.currentThread().threadId());
+  }
+
+  /**
+   * Checks what a put has stored. This comes after the put, so that an eviction either finds the
+   * entry or is noticed by the check.
    *
    * @param deferrable whether a transaction-aware cache makes that put only after the commit
    */
-  void filled(SharedCache known, Object key, Miss miss, boolean deferrable) {
-    afterPut(deferrable, () -> known.endLoad(store, key, miss));
-  }
-
-  private void afterPut(boolean deferrable, Runnable check) {
+  void afterPut(boolean deferrable, Runnable check) {
     if (deferrable) {
       Decorators.afterPut(target, check);
     } else {
       check.run();
     }
+  }
+
+  Cache store() {
+    return store;
   }
 }

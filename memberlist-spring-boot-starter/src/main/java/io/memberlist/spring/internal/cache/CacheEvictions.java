@@ -1,10 +1,12 @@
 package io.memberlist.spring.internal.cache;
 
 import io.memberlist.Memberlist;
+import io.memberlist.channel.Channel;
 import io.memberlist.channel.Gap;
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.EvictionChannel;
 import io.memberlist.cluster.internal.eviction.EvictionSender;
+import io.memberlist.cluster.internal.eviction.Reloading;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.config.MockedNodes;
@@ -15,6 +17,7 @@ import io.memberlist.spring.internal.events.ClusterEvents;
 import io.memberlist.spring.internal.status.CacheStatus;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.internal.transaction.CommitRepeats;
+import io.memberlist.spring.internal.transaction.EventOrder;
 import io.memberlist.spring.internal.transaction.HeldEvictions;
 import io.memberlist.spring.internal.transaction.TransactionManagers;
 import java.time.Duration;
@@ -26,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,9 +54,9 @@ import org.springframework.core.Ordered;
 
 /**
  * Proxies the cache managers and shared caches, to repeat their evictions on the other members.
- * Replacing a value evicts the key on the others; storing one after a cache miss does not. Within a
- * transaction the eviction is sent at its end, so that the others cannot reload the old value.
- * Within a reactive transaction it is sent at once and again after the commit.
+ * {@link Copies} says which puts count. Within a transaction the eviction is sent at its end, so
+ * that the others cannot reload the old value. Within a reactive transaction it is sent at once and
+ * again after the commit.
  *
  * <p>This class is marked as AOP infrastructure, because an aspect would otherwise fail to proxy
  * it.
@@ -78,8 +82,9 @@ public final class CacheEvictions
   private final LiveCaches liveCaches;
   private final CacheAnnotations annotations;
   private final CacheBeans cacheBeans;
-  private final EvictionSender outbox = new EvictionSender();
+  private final EvictionSender outbox;
   private final CommitRepeats repeats = new CommitRepeats(this::send);
+  private final EventOrder order = new EventOrder(repeats, this::schedule);
   private final HeldEvictions held = new HeldEvictions(this::sendFirst);
   private final Startup startup = new Startup(this::dropEarlyEntries);
   private final ClearHistory clears = new ClearHistory();
@@ -114,6 +119,17 @@ public final class CacheEvictions
       Set<String> sharedStoreManagers,
       Supplier<List<ClusterEventPublisher>> publishers,
       Supplier<Iterable<CacheManager>> managers) {
+    this(names, excluded, sharedStoreManagers, publishers, managers, new EvictionSender());
+  }
+
+  CacheEvictions(
+      Set<String> names,
+      Set<String> excluded,
+      Set<String> sharedStoreManagers,
+      Supplier<List<ClusterEventPublisher>> publishers,
+      Supplier<Iterable<CacheManager>> managers,
+      EvictionSender outbox) {
+    this.outbox = outbox;
     this.sharedStoreManagers = NameLists.words(sharedStoreManagers);
     this.publishers = publishers;
     this.managers = managers;
@@ -246,7 +262,7 @@ public final class CacheEvictions
     channel = EvictionChannel.open(node, liveCaches, peers, outbox, new Listener(events, notices));
     if (events != null) {
       events.orderAfter(channel);
-      events.sendAfter(repeats);
+      events.sendIn(order);
     }
     if (listeners instanceof ConfigurableApplicationContext context) {
       context.addApplicationListener(startup);
@@ -262,9 +278,13 @@ public final class CacheEvictions
       var opened = channel;
       if (!hasDroppedEarlyEntries && opened != null && opened.isRunning()) {
         hasDroppedEarlyEntries = true;
-        caches.dropEarlyEntries();
+        caches.reloads().dropEarlyEntries();
       }
     }
+  }
+
+  private Channel.Timer schedule(Duration delay, Runnable task) {
+    return Objects.requireNonNull(channel).schedule(delay, task);
   }
 
   private void forget(String cache) {
@@ -341,7 +361,7 @@ public final class CacheEvictions
   }
 
   long overtakingEvents() {
-    return repeats.overtakingEvents();
+    return order.overtakingEvents();
   }
 
   /**
@@ -352,22 +372,13 @@ public final class CacheEvictions
     return outbox.overflows(cache);
   }
 
-  /** Returns how many recent misses of a cache were forgotten for lack of room. */
-  long forgottenMisses(String cache) {
-    return caches.forgottenMisses(cache);
+  long count(String cache, ToLongFunction<SharedCache> counter) {
+    return caches.count(cache, counter);
   }
 
   /** Returns how often a cache was cleared here because evictions may have been missing. */
   long clears(String cache, Gap.Cause cause) {
     return clears.count(cache, cause);
-  }
-
-  /**
-   * Returns how often a clear of the whole cache replaced a key's eviction, because this instance
-   * could not encode the key or apply a received eviction.
-   */
-  long keyClears(String cache) {
-    return caches.keyClears(cache);
   }
 
   @Override
@@ -397,6 +408,11 @@ public final class CacheEvictions
     @Override
     public void send(Eviction eviction, boolean deferred) {
       held.send(eviction, deferred);
+    }
+
+    @Override
+    public void tell(Reloading cache) {
+      outbox.tell(cache);
     }
 
     @Override
@@ -454,14 +470,14 @@ public final class CacheEvictions
 
     @Override
     public void nodeStarted() {
-      caches.setLeft(false);
+      caches.reloads().setLeft(false);
       dropEarlyEntries();
     }
 
     @Override
     public void nodeLeft() {
       if (!liveCaches.hasEnded()) {
-        caches.setLeft(true);
+        caches.reloads().setLeft(true);
       }
     }
   }

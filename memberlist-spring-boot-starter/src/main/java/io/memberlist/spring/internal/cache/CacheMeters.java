@@ -12,10 +12,33 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToLongBiFunction;
 import org.springframework.beans.factory.BeanFactory;
 
 /** Registers the meters of shared caches, and removes them with their cache or the context. */
 final class CacheMeters implements MeterBinder, AutoCloseable {
+
+  private record Count(
+      String name, String description, ToLongBiFunction<CacheEvictions, String> value) {}
+
+  private static final List<Count> COUNTS =
+      List.of(
+          new Count(
+              "memberlist.cache.key.clears",
+              "Clears in place of a key that could not be sent, read or dropped",
+              (bean, cache) -> bean.count(cache, SharedCache::keyClears)),
+          new Count(
+              "memberlist.cache.overflows",
+              "Clears sent in place of too many waiting evictions",
+              CacheEvictions::overflows),
+          new Count(
+              "memberlist.cache.misses.forgotten",
+              "Misses and loads that could not be followed for lack of room",
+              (bean, cache) -> bean.count(cache, it -> it.copies().forgotten())),
+          new Count(
+              "memberlist.cache.puts.uncompared",
+              "Puts whose value was too large or unreadable, and so evicted even an equal one",
+              (bean, cache) -> bean.count(cache, SharedCache::uncomparedPuts)));
 
   private final BeanFactory beans;
   private final Map<Meter, MeterRegistry> meters = new ConcurrentHashMap<>();
@@ -68,21 +91,12 @@ final class CacheMeters implements MeterBinder, AutoCloseable {
   private static List<Meter> bind(
       CacheEvictions evictions, String cache, Tags tags, MeterRegistry registry) {
     var bound = new ArrayList<Meter>();
-    var keys =
-        FunctionCounter.builder(
-                "memberlist.cache.key.clears", evictions, bean -> bean.keyClears(cache))
-            .description("Clears in place of a key that could not be sent or read");
-    bound.add(keys.tags(tags).register(registry));
-    var overflows =
-        FunctionCounter.builder(
-                "memberlist.cache.overflows", evictions, bean -> bean.overflows(cache))
-            .description("Clears sent in place of too many waiting evictions");
-    bound.add(overflows.tags(tags).register(registry));
-    var forgotten =
-        FunctionCounter.builder(
-                "memberlist.cache.misses.forgotten", evictions, bean -> bean.forgottenMisses(cache))
-            .description("Recent misses without a put that were forgotten for lack of room");
-    bound.add(forgotten.tags(tags).register(registry));
+    for (var count : COUNTS) {
+      var counter =
+          FunctionCounter.builder(
+              count.name, evictions, bean -> count.value.applyAsLong(bean, cache));
+      bound.add(counter.description(count.description).tags(tags).register(registry));
+    }
     for (var cause : Gap.Cause.values()) {
       var counter =
           FunctionCounter.builder(

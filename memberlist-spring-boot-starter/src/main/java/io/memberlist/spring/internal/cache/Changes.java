@@ -2,9 +2,12 @@ package io.memberlist.spring.internal.cache;
 
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.spring.internal.cache.Proxies.Call;
+import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,17 +30,35 @@ final class Changes {
     this.sender = sender;
   }
 
-  /** Runs a call that changes one key or, if that is null, the whole cache. */
-  @Nullable Object make(Call call, SharedCache cache, @Nullable Object key) throws Throwable {
-    return make(call, List.of(new Change(cache, key)));
+  /** Runs a call that removes one key or, if that is null, all. */
+  @Nullable Object evict(Call call, SharedCache cache, @Nullable Object key) throws Throwable {
+    return make(call, List.of(new Change(cache, key)), _ -> cache.evictionOf(key));
+  }
+
+  /**
+   * Runs a put, which spares an equal value on the other instances.
+   *
+   * @param mayClear whether a key that cannot be sent is worth a clear
+   */
+  @Nullable Object put(Call call, SharedCache cache, boolean mayClear) throws Throwable {
+    var key = Objects.requireNonNull(call.arguments()[0]);
+    var value = call.arguments()[1];
+    try {
+      return make(call, List.of(new Change(cache, key)), _ -> cache.putOf(key, value, mayClear));
+    } finally {
+      Reference.reachabilityFence(value);
+    }
   }
 
   @Nullable Object clear(Call call, List<SharedCache> caches) throws Throwable {
-    return make(call, caches.stream().map(cache -> new Change(cache, null)).toList());
+    var changes = caches.stream().map(cache -> new Change(cache, null)).toList();
+    return make(call, changes, change -> change.cache.evictionOf(null));
   }
 
   /** Sends even if the call fails, because the source of the cached data has still changed. */
-  private @Nullable Object make(Call call, List<Change> changes) throws Throwable {
+  private @Nullable Object make(
+      Call call, List<Change> changes, Function<Change, @Nullable Eviction> evictions)
+      throws Throwable {
     if (isApplying()) {
       return call.proceed();
     }
@@ -45,13 +66,26 @@ final class Changes {
     var all = new ArrayList<>(outer);
     all.addAll(changes);
     try {
-      changes.forEach(change -> change.cache.copies().misses().changed(change.key));
+      changes.forEach(change -> change.cache.copies().changed(change.key));
       return ScopedValue.where(making, all).call(call::proceed);
     } finally {
       boolean deferred = Decorators.defers(call.target(), call.name());
       for (var change : changes) {
-        if (!outer.contains(change)) {
-          sender.accept(change.cache.evictionOf(change.key), deferred);
+        var eviction = outer.contains(change) ? null : evictions.apply(change);
+        if (eviction != null) {
+          sender.accept(eviction, deferred);
+        }
+      }
+    }
+  }
+
+  /** Sends the puts that stayed local just before the cache was known to reload, if it now is. */
+  void sendUnsent(SharedCache cache) {
+    if (cache.copies().anywhere().reloads()) {
+      for (var key : cache.copies().unsent().take()) {
+        var eviction = cache.putOf(key, cache.valueOf(key), false);
+        if (eviction != null) {
+          sender.accept(eviction, false);
         }
       }
     }

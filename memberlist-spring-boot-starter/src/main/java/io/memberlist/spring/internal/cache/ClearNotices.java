@@ -6,8 +6,9 @@ import io.memberlist.Memberlist;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
+import io.memberlist.cluster.internal.CodeRun;
+import io.memberlist.cluster.internal.CodeRun.Runners;
 import io.memberlist.spring.cluster.CacheClearedEvent;
-import io.memberlist.spring.internal.EveryInstance;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -65,13 +66,10 @@ final class ClearNotices implements AutoCloseable {
       waiting.clear();
     }
     for (var notice : notices) {
-      boolean everywhere = EveryInstance.set(true);
-      try {
+      try (var _ = CodeRun.begin(Runners.ALL)) {
         publisher.publishEvent(new CacheClearedEvent(source, notice.cache, notice.cause));
       } catch (Throwable e) {
         log.error("A listener of CacheClearedEvent failed for cache '{}'", notice.cache, e);
-      } finally {
-        EveryInstance.set(everywhere);
       }
     }
   }

@@ -149,6 +149,43 @@ final class KeyCodec {
     };
   }
 
+  /**
+   * Returns a hash of a key for this JVM. Unlike {@code hashCode}, it tells apart keys such as "Aa"
+   * and "BB", or (0, 31) and (1, 0). It never throws.
+   */
+  static long fingerprint(Object key) {
+    try {
+      return fingerprint(key, 0);
+    } catch (RuntimeException | Error _) {
+      return key.hashCode();
+    }
+  }
+
+  private static long fingerprint(@Nullable Object key, int depth) {
+    checkDepth(depth);
+    if (key == null || key instanceof Long) {
+      return key == null ? 0 : mix(1, (Long) key);
+    }
+    long hash = key.getClass().isArray() ? 0 : key.hashCode();
+    if (key instanceof String text) {
+      for (int i = 0; i < text.length(); i++) {
+        hash = (hash + text.charAt(i)) * 0x9E3779B97F4A7C15L;
+      }
+      return mix(2, hash);
+    }
+    boolean ordered = !(key instanceof Set || key instanceof Map);
+    for (var part : parts(key)) {
+      long ofPart = fingerprint(part, depth + 1);
+      hash = ordered ? mix(hash, ofPart) : hash + mix(3, ofPart);
+    }
+    return mix(4, hash);
+  }
+
+  private static long mix(long hash, long more) {
+    long mixed = (hash * 0x9E3779B97F4A7C15L + more) * 0xBF58476D1CE4E5B9L;
+    return mixed ^ (mixed >>> 31);
+  }
+
   /** Remembers the enums and records in a local key. It never throws. */
   void learn(Object key) {
     try {

@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.cache;
 
-import io.memberlist.spring.internal.cache.Misses.Miss;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -15,15 +14,18 @@ final class LoadingView implements Cache {
 
   private final CacheCalls calls;
   private final SharedCache shared;
-  private final long evictionsBefore;
 
-  /** Whatever hands the result to another thread also publishes this field. */
-  private @Nullable Miss miss;
+  /**
+   * The moment and thread of the read. Whatever hands its result to another thread publishes them.
+   */
+  private long readAt;
+
+  private long reader;
 
   private LoadingView(CacheCalls calls) {
     this.calls = calls;
     shared = calls.sharedWithLoader();
-    evictionsBefore = shared.copies().misses().evictions();
+    readAt = shared.copies().moment();
   }
 
   /** Returns a view for one call if the cache is shared, and otherwise the cache. */
@@ -34,33 +36,44 @@ final class LoadingView implements Cache {
 
   @Override
   public @Nullable ValueWrapper get(Object key) {
+    long before = shared.copies().moment();
     var found = calls.target().get(key);
     if (found == null) {
-      miss = shared.beginLoad(key);
+      missed(key);
+    } else {
+      calls.hit(key, found.get(), before);
     }
     return found;
   }
 
   @Override
   public @Nullable CompletableFuture<?> retrieve(Object key) {
+    long before = shared.copies().moment();
     var found = calls.target().retrieve(key);
     if (found == null) {
-      miss = shared.beginLoad(key);
-    } else if (!found.isDone()) {
-      shared.learn(key); // It may yet turn out to be a miss.
+      missed(key);
+    } else {
+      if (!found.isDone()) {
+        shared.learn(key); // A future may yet store its value under this key.
+      }
+      calls.mayHaveLoaded(key, found, before);
     }
     return found;
+  }
+
+  /** The key is learnt now, so that an eviction during the load can be read. */
+  private void missed(Object key) {
+    shared.learn(key);
+    readAt = shared.copies().moment();
+    reader = Thread.currentThread().threadId();
   }
 
   @Override
   public void put(Object key, @Nullable Object value) {
     shared.learn(key);
-    var answered = miss == null ? Misses.unseen(key, evictionsBefore) : miss;
-    if (shared.copies().isOutdated(answered)) {
-      shared.copies().misses().end(answered);
-    } else {
+    if (!shared.isOutdatedLoad(key, value, readAt, reader)) {
       calls.target().put(key, value);
-      calls.filled(shared, key, answered, true);
+      calls.afterPut(true, () -> shared.endLoad(calls.store(), key, value, readAt, reader));
     }
   }
 

@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.cache;
 
-import io.memberlist.spring.internal.cache.Misses.Miss;
 import io.memberlist.spring.internal.cache.Proxies.Call;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -13,16 +12,20 @@ import org.springframework.cache.concurrent.ConcurrentMapCache;
 
 /**
  * Removes entries without waiting for {@code @Cacheable(sync = true)} loads. A load locks a bucket
- * of the cache, so waiting for it would delay all later evictions. Instead, its miss is marked as
- * outdated, and its value is removed once it is stored. This also covers a clear that skips entries
- * being loaded, as Caffeine's does. Thread-safe.
+ * of the cache, so waiting for it would delay all later evictions. Instead, the eviction is noted,
+ * and the value is removed once it is stored. This also covers a clear that skips entries being
+ * loaded, as Caffeine's does. Thread-safe.
  */
 final class Loads {
 
   private final class Load {
     final Cache cache;
     final Object key;
-    volatile @Nullable Miss miss;
+    volatile long startedAt = Copies.NEVER;
+    long thread;
+
+    /** A future's value is not known when the cache stores that future. */
+    @Nullable Object value = Digest.UNREADABLE;
 
     Load(Cache cache, Object key) {
       this.cache = cache;
@@ -30,25 +33,27 @@ final class Loads {
     }
 
     void start() {
-      if (miss == null) {
+      if (startedAt == Copies.NEVER) {
         running.incrementAndGet();
-        miss = shared.beginLoad(key);
+        shared.learn(key);
+        thread = Thread.currentThread().threadId();
+        startedAt = shared.copies().moment();
       }
     }
 
     Callable<@Nullable Object> startedBy(Callable<?> loader) {
       return () -> {
         start();
-        return loader.call();
+        value = loader.call();
+        return value;
       };
     }
 
     /** Call it once, after the cache has stored the value. */
     void end() {
-      var begun = miss;
-      if (begun != null) {
+      if (startedAt != Copies.NEVER) {
         running.decrementAndGet();
-        shared.endLoad(cache, key, begun);
+        shared.endLoad(cache, key, value, startedAt, thread);
       }
     }
   }

@@ -1,227 +1,120 @@
 package io.memberlist.spring.internal.cache;
 
+import io.memberlist.cluster.internal.CodeRun;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Collection;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicIntegerArray;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The unanswered misses of one cache, and whether their keys have been evicted since. Many are
- * never answered, so the oldest are forgotten. That errs on the safe side: no put answers a
- * forgotten miss, and any eviction outdates it. Thread-safe.
+ * The misses through the {@code Cache} API of one cache that have had no put. Many never get one,
+ * so only numbers are kept, and the oldest are forgotten. A put then counts as a change. The misses
+ * are in buckets, so that a key which is missed often costs few others theirs. Thread-safe.
  */
 final class Misses {
 
-  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+  static final int BUCKETS = 64;
+  static final int MOST_IN_BUCKET = 256;
 
-  static final int MOST = 10_000;
+  /** For how long a put may answer a miss. */
+  static final long ANSWER_NANOS = Duration.ofSeconds(30).toNanos();
 
-  /** For how long a put through the {@code Cache} API may answer a miss. */
-  private static final long ANSWER_NANOS = Duration.ofSeconds(30).toNanos();
-
-  /** Longer than that, because a slow loader answers its own miss at any time. */
+  /** Longer than that, because a slow load must still be discarded if it is outdated. */
   private static final long KEPT_NANOS = Duration.ofMinutes(10).toNanos();
 
-  static final class Miss {
-    private final Object key;
-    private final int hash;
-    private final long thread = Thread.currentThread().threadId();
-    private final long at;
-    private final long evictionsBefore;
-    private boolean claimed;
-    private boolean outdated;
+  /**
+   * The miss that a put may have been loaded for.
+   *
+   * @param moment when it happened, among the cache's {@link RecentEvictions}
+   * @param own whether the putting thread, or its run, has made it
+   * @param answered false if the put may as well be a change
+   */
+  record Found(long moment, boolean own, boolean answered) {}
 
-    private Miss(Object key, long at, long evictionsBefore, boolean claimed) {
-      this.key = key;
-      this.hash = key.hashCode();
+  private static final class Miss {
+    final long fingerprint;
+    final long owner = CodeRun.id();
+    final long at;
+    final long moment;
+    boolean superseded;
+
+    Miss(long fingerprint, long at, long moment) {
+      this.fingerprint = fingerprint;
       this.at = at;
-      this.evictionsBefore = evictionsBefore;
-      this.claimed = claimed;
-    }
-
-    boolean isOfThisThread() {
-      return thread == Thread.currentThread().threadId();
+      this.moment = moment;
     }
   }
 
-  private final String cache;
   private final LongSupplier clock;
-  private final Set<Miss> oldestFirst = new LinkedHashSet<>();
+  private final Runnable forgottenEarly;
+  private final Map<Integer, ArrayDeque<Miss>> buckets = new HashMap<>();
 
-  /** By hash instead of by key, because a caller may change a key that was never stored. */
-  private final Map<Integer, Deque<Miss>> byHash = new HashMap<>();
-
-  private final AtomicIntegerArray versions = new AtomicIntegerArray(251);
-  private volatile long evictions;
-
-  /** The number of the last received eviction for the keys of each version. */
-  private final AtomicLongArray evictedAt = new AtomicLongArray(versions.length());
-
-  private volatile long applied;
-  private long forgotten;
-
-  Misses(String cache, LongSupplier clock) {
-    this.cache = cache;
+  /** {@code forgottenEarly} runs for each miss that a put could still have answered. */
+  Misses(LongSupplier clock, Runnable forgottenEarly) {
     this.clock = clock;
+    this.forgottenEarly = forgottenEarly;
   }
 
-  /** Notes a miss that any put of its key may answer. */
-  void addByHand(Object key) {
-    add(key, false);
-  }
-
-  /** Notes a miss that only its own loader answers. */
-  Miss addOfLoader(Object key) {
-    return add(key, true);
-  }
-
-  private synchronized Miss add(Object key, boolean claimed) {
-    var miss = new Miss(key, clock.getAsLong(), evictions, claimed);
-    oldestFirst.add(miss);
-    byHash.computeIfAbsent(miss.hash, hash -> new ArrayDeque<>(1)).add(miss);
-    var oldest = oldestFirst.iterator().next();
-    while (oldestFirst.size() > MOST || age(oldest, miss.at) > KEPT_NANOS) {
-      if (age(oldest, miss.at) <= ANSWER_NANOS && forgotten++ == 0) {
-        log.info(
-            "More than {} recent misses of cache '{}' have had no put, so the oldest are forgotten."
-                + " A late put of such a key may cost the other instances a load",
-            MOST,
-            cache);
+  synchronized void add(long fingerprint, long moment) {
+    var bucket = bucketOf(fingerprint);
+    long now = clock.getAsLong();
+    bucket.add(new Miss(fingerprint, now, moment));
+    while (bucket.size() > MOST_IN_BUCKET || age(bucket.getFirst(), now) > KEPT_NANOS) {
+      if (age(bucket.removeFirst(), now) <= ANSWER_NANOS) {
+        forgottenEarly.run();
       }
-      end(oldest);
-      oldest = oldestFirst.iterator().next();
     }
-    return miss;
+  }
+
+  /**
+   * Uses up and returns the miss for a put, or returns null. It prefers the caller's, and the
+   * latest. If puts overtake each other, the last one thus gets the oldest miss, and removes what
+   * is outdated.
+   *
+   * @param ofOthers whether the put may answer a miss of another thread
+   */
+  synchronized @Nullable Found take(long fingerprint, boolean ofOthers) {
+    var bucket = bucketOf(fingerprint);
+    long now = clock.getAsLong();
+    long caller = CodeRun.id();
+    Miss best = null;
+    int bestRank = 1;
+    for (var miss : bucket) {
+      if (miss.fingerprint == fingerprint) {
+        boolean own = miss.owner == caller;
+        boolean open = !miss.superseded && age(miss, now) <= ANSWER_NANOS && (own || ofOthers);
+        int rank = (open ? 2 : 0) + (own ? 1 : 0);
+        if (rank >= bestRank) {
+          best = miss;
+          bestRank = rank;
+        }
+        miss.superseded |= own; // One put ends both misses of a double-checked lookup.
+      }
+    }
+    if (best == null) {
+      return null;
+    }
+    bucket.removeLastOccurrence(best);
+    return new Found(best.moment, best.owner == caller, bestRank >= 2);
+  }
+
+  /** Notes that the caller has found or changed the key, so that no put answers its misses. */
+  synchronized void supersede(long fingerprint) {
+    long caller = CodeRun.id();
+    for (var miss : bucketOf(fingerprint)) {
+      miss.superseded |= miss.fingerprint == fingerprint && miss.owner == caller;
+    }
+  }
+
+  private ArrayDeque<Miss> bucketOf(long fingerprint) {
+    int index = (int) ((fingerprint * 0x9E3779B97F4A7C15L) >>> 40) % BUCKETS;
+    return buckets.computeIfAbsent(index, _ -> new ArrayDeque<>());
   }
 
   /** The clock begins anew when the node restarts, so the difference may be negative. */
   private static long age(Miss miss, long now) {
     return Math.abs(now - miss.at);
-  }
-
-  /** Returns a number that grows with each received eviction, for {@link #unseen}. */
-  long evictions() {
-    return evictions;
-  }
-
-  /** Returns a miss that nobody has noted, and which any eviction after that number outdates. */
-  static Miss unseen(Object key, long evictionsBefore) {
-    return new Miss(key, 0, evictionsBefore, true);
-  }
-
-  /**
-   * Returns the miss that a put answers, or null. It prefers this thread's, and the latest. If puts
-   * overtake each other, the last one thus gets the oldest miss, and removes what is outdated.
-   */
-  synchronized @Nullable Miss claim(Object key) {
-    long now = clock.getAsLong();
-    Miss found = null;
-    for (var miss : candidates(key)) {
-      if (!miss.claimed
-          && age(miss, now) <= ANSWER_NANOS
-          && miss.key.equals(key)
-          && (found == null || miss.isOfThisThread() || !found.isOfThisThread())) {
-        found = miss;
-      }
-    }
-    if (found != null) {
-      found.claimed = true;
-    }
-    return found;
-  }
-
-  synchronized boolean isOutdated(Miss miss) {
-    return miss.outdated || (evictions != miss.evictionsBefore && !oldestFirst.contains(miss));
-  }
-
-  synchronized void end(Miss miss) {
-    var same = byHash.get(miss.hash);
-    if (oldestFirst.remove(miss) && same != null) {
-      same.remove(miss);
-      if (same.isEmpty()) {
-        byHash.remove(miss.hash);
-      }
-    }
-  }
-
-  /** Notes another instance's eviction of a key, or of all if that is null. Call it first. */
-  @SuppressWarnings("NonAtomicVolatileUpdate") // It is written only under the lock.
-  synchronized void evicted(@Nullable Object key) {
-    evictions++;
-    slots(key).forEach(slot -> evictedAt.set(slot, evictions));
-    slots(key).forEach(versions::incrementAndGet);
-    for (var miss : candidates(key)) {
-      miss.outdated |= key == null || miss.key.equals(key);
-    }
-  }
-
-  /** Notes that the entries of the received evictions are gone, so that later hits are fresh. */
-  void markApplied() {
-    applied = evictions;
-  }
-
-  /** Returns a number to take before a read, for {@link #isEvictedSince}. */
-  long applied() {
-    return applied;
-  }
-
-  /** Returns whether another instance has evicted the key, or one of a few others, since then. */
-  boolean isEvictedSince(Object key, long applied) {
-    return evictedAt.get(slot(key)) > applied;
-  }
-
-  /**
-   * Like {@link #evicted}, for a change by this thread. That thread knows of the change, so its own
-   * load stays valid, and its next put of the key is no answer to an earlier miss. A miss by hand
-   * stays valid too: it may never be answered, and would then cost the next put its value.
-   */
-  synchronized void changed(@Nullable Object key) {
-    slots(key).forEach(versions::incrementAndGet);
-    for (var miss : candidates(key)) {
-      if (key == null || miss.key.equals(key)) {
-        miss.outdated |= miss.claimed && !miss.isOfThisThread();
-        miss.claimed |= miss.isOfThisThread() && key != null;
-      }
-    }
-  }
-
-  /**
-   * Returns a number that differs after each eviction or change of the key, and of a few others.
-   */
-  int version(Object key) {
-    return versions.get(slot(key));
-  }
-
-  private int slot(Object key) {
-    return Math.floorMod(key.hashCode(), versions.length());
-  }
-
-  private IntStream slots(@Nullable Object key) {
-    return key == null ? IntStream.range(0, versions.length()) : IntStream.of(slot(key));
-  }
-
-  private Collection<Miss> candidates(@Nullable Object key) {
-    if (key == null || oldestFirst.isEmpty()) {
-      return oldestFirst;
-    }
-    var same = byHash.get(key.hashCode());
-    return same == null ? List.of() : same;
-  }
-
-  /** Returns how many recent misses were forgotten for lack of room. */
-  synchronized long forgotten() {
-    return forgotten;
   }
 }

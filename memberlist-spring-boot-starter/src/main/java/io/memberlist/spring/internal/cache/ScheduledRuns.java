@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.cache;
 
-import io.memberlist.spring.internal.EveryInstance;
+import io.memberlist.cluster.internal.CodeRun;
+import io.memberlist.cluster.internal.CodeRun.Runners;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
@@ -14,7 +15,7 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.support.ScheduledTaskObservationContext;
 
 /**
- * Marks the runs of {@code @Scheduled} methods as code that every instance runs. The guard of
+ * Marks the runs of {@code @Scheduled} methods as code that every instance may run. The guard of
  * {@code @RunOnCoordinator} takes that back. Spring observes each run on its own thread, so this
  * needs no proxy. Spring Boot adds this bean to the application's registry, if there is one.
  */
@@ -47,14 +48,14 @@ final class ScheduledRuns
     var method = run.getMethod();
     if (!KotlinDetector.isSuspendingFunction(method)
         && ReactiveAdapterRegistry.getSharedInstance().getAdapter(method.getReturnType()) == null) {
-      run.put(ScheduledRuns.class, EveryInstance.set(true));
+      run.put(ScheduledRuns.class, CodeRun.begin(Runners.SOME));
     }
   }
 
   @Override
   public void onStop(ScheduledTaskObservationContext run) {
-    if (run.get(ScheduledRuns.class) instanceof Boolean before) {
-      EveryInstance.set(before);
+    if (run.get(ScheduledRuns.class) instanceof CodeRun begun) {
+      begun.close();
     }
   }
 }

@@ -3,10 +3,11 @@ package io.memberlist.spring.internal.cache;
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.KeyText;
 import io.memberlist.internal.UntrustedText;
-import io.memberlist.spring.internal.cache.Misses.Miss;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cache.Cache;
+import org.springframework.cache.support.NullValue;
 
 /**
  * This instance's caches and Hibernate regions of one name, across all managers. Their evictions
@@ -36,14 +38,9 @@ final class SharedCache {
   private final Copies copies;
   private final Changes changes;
   private final AtomicLong keyClears = new AtomicLong();
+  private final AtomicLong uncompared = new AtomicLong();
 
   private final AtomicBoolean warnedOfPut = new AtomicBoolean();
-
-  /** Whether it has kept entries from before the node's start, as it was not known to reload. */
-  private final AtomicBoolean hasEarlyEntries = new AtomicBoolean();
-
-  /** Whether it has had a put since then, which a clear would lose. */
-  private volatile boolean hasLaterEntries;
 
   private volatile boolean removed;
 
@@ -73,9 +70,6 @@ final class SharedCache {
 
   void add(Cache cache) {
     seen.add(cache);
-    if (Store.of(cache).loads()) {
-      copies.loaderFound();
-    }
   }
 
   String name() {
@@ -111,23 +105,22 @@ final class SharedCache {
     keys.learn(key);
   }
 
-  Miss beginLoad(Object key) {
-    learn(key);
-    return copies.misses().addOfLoader(key);
+  /** Returns whether a loader's value, whose load that thread began at that moment, is stale. */
+  boolean isOutdatedLoad(Object key, @Nullable Object value, long start, long thread) {
+    return copies.isChanged(start, key, thread)
+        || copies.isOutdated(start, key, () -> Digest.of(value));
   }
 
-  /** Removes the value that was stored for a miss, if it has become stale while it was loaded. */
-  void endLoad(Cache store, Object key, Miss miss) {
-    boolean outdated = copies.isOutdated(miss);
-    copies.misses().end(miss);
-    if (outdated) {
+  /** Removes the value that a loader has stored, if it has become stale while it was loaded. */
+  void endLoad(Cache store, Object key, @Nullable Object value, long start, long thread) {
+    if (isOutdatedLoad(key, value, start, thread)) {
       discard(store, key);
     }
   }
 
-  /** Removes an object that was put back, if another instance has evicted it since it was read. */
-  void endPutBack(Cache store, Object key, long readAt) {
-    if (copies.reloads() && copies.misses().isEvictedSince(key, readAt)) {
+  /** Removes a stored value if another instance has evicted it since it was read or missed. */
+  void discardIfOutdated(Cache store, Object key, @Nullable Object value, long readAt) {
+    if (copies.isOutdated(readAt, key, () -> Digest.of(value))) {
       discard(store, key);
     }
   }
@@ -138,62 +131,9 @@ final class SharedCache {
     }
   }
 
-  /** Returns whether a key can be sent. Unlike an eviction, a put is not worth a clear. */
-  boolean canSendPut(Object key) {
-    boolean can = keys.write(key) != null;
-    if (!can && !warnedOfPut.getAndSet(true)) {
-      log.warn(
-          "A key of type {} cannot be sent, so the other members keep their entry when cache.put"
-              + " replaces it in cache '{}'. Call evict for a change, or build keys from strings,"
-              + " numbers, dates, enums, lists and records",
-          key.getClass().getName(),
-          name);
-    }
-    return can;
-  }
-
-  /**
-   * Clears the caches if they reload, because their entries may have missed evictions.
-   *
-   * @return whether that has removed entries of Spring's caches
-   */
-  boolean dropCopies() {
-    var stores = instances();
-    stores.forEach(this::add);
-    boolean held = stores.stream().anyMatch(SharedCache::mayHaveEntries);
-    boolean reloads = copies.reloads();
-    hasEarlyEntries.set(held && !reloads);
-    hasLaterEntries = false;
-    clearRegions();
-    if (reloads) {
-      copies.misses().evicted(null);
-      if (held) {
-        clearStores();
-      }
-      copies.misses().markApplied();
-    }
-    return held && reloads;
-  }
-
-  /** Like {@link #dropCopies}, for a cache that turns out to reload only after the node's start. */
-  boolean dropEarlyEntries() {
-    return hasEarlyEntries.getAndSet(false) && dropCopies();
-  }
-
-  /**
-   * Like {@link #dropEarlyEntries}, if the first put since the start shows that the cache reloads.
-   * The miss that this put answers stays valid.
-   */
-  boolean dropEarlyEntriesBeforePut() {
-    if (!hasEarlyEntries.get() || hasLaterEntries) {
-      return false;
-    }
-    hasLaterEntries = true;
-    boolean drops = copies.reloads() && hasEarlyEntries.getAndSet(false);
-    if (drops) {
-      clearStores();
-    }
-    return drops;
+  /** Returns whether one of Spring's caches may hold entries. */
+  boolean mayHaveEntries() {
+    return instances().stream().anyMatch(SharedCache::mayHaveEntries);
   }
 
   private static boolean mayHaveEntries(Cache store) {
@@ -226,6 +166,56 @@ final class SharedCache {
     return new Eviction(name, text);
   }
 
+  /**
+   * Returns the eviction to send for a put, or null if its key cannot be sent and is not worth a
+   * clear. The value is held weakly, because a transaction may put more than fits in the heap.
+   */
+  @Nullable Eviction putOf(Object key, @Nullable Object value, boolean mayClear) {
+    var text = keys.write(key);
+    if (text != null) {
+      var held = new WeakReference<>(value == null ? NullValue.INSTANCE : value);
+      return new Eviction(name, text, false, () -> digestOf(held.get()));
+    } else if (mayClear) {
+      return evictionOf(key);
+    }
+    if (!warnedOfPut.getAndSet(true)) {
+      log.warn(
+          "A key of type {} cannot be sent, so the other members keep their entry when cache.put"
+              + " replaces it in cache '{}'. Call evict for a change, or build keys from strings,"
+              + " numbers, dates, enums, lists and records",
+          key.getClass().getName(),
+          name);
+    }
+    return null;
+  }
+
+  /** Returns the value that a local cache holds for a key, or else one that equals none. */
+  @Nullable Object valueOf(Object key) {
+    var held =
+        instances().stream().map(it -> Stores.peek(it, key)).filter(Objects::nonNull).findFirst();
+    return held.isPresent() ? held.get().get() : Digest.UNREADABLE;
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  private long digestOf(@Nullable Object stored) {
+    if (stored == null || stored == Digest.UNREADABLE) {
+      return Eviction.NO_DIGEST;
+    }
+    long digest = Digest.of(stored instanceof NullValue ? null : stored);
+    if (digest == Eviction.NO_DIGEST && uncompared.getAndIncrement() == 0) {
+      log.info(
+          "A value of type {} is too large to compare, or has a part that cannot be read. Its put"
+              + " into cache '{}' therefore evicts even an equal value on the other members",
+          stored.getClass().getName(),
+          name);
+    }
+    return digest;
+  }
+
+  long uncomparedPuts() {
+    return uncompared.get();
+  }
+
   void countKeyClear() {
     keyClears.incrementAndGet();
   }
@@ -235,9 +225,9 @@ final class SharedCache {
   }
 
   /** Applies a received eviction. Returns false if the key could not be decoded or removed. */
-  boolean evict(KeyText text) {
+  boolean evict(KeyText text, long spared) {
     try {
-      remove(text);
+      remove(text, spared);
       return true;
     } catch (RuntimeException _) {
       return false;
@@ -261,7 +251,7 @@ final class SharedCache {
       }
       for (var text : texts) {
         try {
-          remove(text);
+          remove(text, Eviction.NO_DIGEST);
         } catch (KeyCodec.UnknownTypeException _) {
           // No known local key has this type, so it is not cached if all keys are known.
           if (!listed) {
@@ -281,32 +271,37 @@ final class SharedCache {
     }
   }
 
-  private void remove(KeyText text) {
+  private void remove(KeyText text, long spared) {
     if (!regions.isEmpty() && Region.KINDS.contains(text.kind())) {
       regions.forEach(region -> region.evict(text));
       return;
     }
     var key = keys.read(text);
-    copies.misses().evicted(key);
-    changes.apply(() -> instances().forEach(cache -> loads.drop(cache, key)));
-    copies.misses().markApplied();
+    Runnable removal =
+        () ->
+            instances().stream()
+                .filter(it -> !holds(it, key, spared))
+                .forEach(it -> loads.drop(it, key));
+    copies.evict(key, spared, () -> changes.apply(removal));
+  }
+
+  private static boolean holds(Cache cache, Object key, long digest) {
+    var held = digest == Eviction.NO_DIGEST ? null : Stores.peek(cache, key);
+    return held != null && Digest.of(held.get()) == digest;
   }
 
   void clear() {
-    hasEarlyEntries.set(false);
     clearRegions();
-    copies.misses().evicted(null);
     clearStores();
-    copies.misses().markApplied();
   }
 
-  private void clearRegions() {
+  void clearRegions() {
     regions.forEach(region -> tolerantly(region, region::clear));
   }
 
-  private void clearStores() {
-    changes.apply(
-        () -> instances().forEach(cache -> tolerantly(cache, () -> loads.drop(cache, null))));
+  void clearStores() {
+    Runnable removal = () -> instances().forEach(it -> tolerantly(it, () -> loads.drop(it, null)));
+    copies.evict(null, Eviction.NO_DIGEST, () -> changes.apply(removal));
   }
 
   private void tolerantly(Object store, Runnable action) {

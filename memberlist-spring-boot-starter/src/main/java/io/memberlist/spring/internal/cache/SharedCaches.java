@@ -1,10 +1,11 @@
 package io.memberlist.spring.internal.cache;
 
+import io.memberlist.cluster.internal.CodeRun;
+import io.memberlist.cluster.internal.CodeRun.Runners;
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.KeyText;
-import io.memberlist.cluster.internal.eviction.LocalCaches;
-import io.memberlist.internal.UntrustedText;
-import io.memberlist.spring.internal.EveryInstance;
+import io.memberlist.cluster.internal.eviction.Reloading;
+import io.memberlist.spring.internal.cache.Copies.Filling;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,18 +18,17 @@ import java.util.TreeSet;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.ToLongFunction;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheResolver;
 import org.springframework.cache.interceptor.CacheResolver;
 
 /**
- * Detects changes to the shared caches of an application, through proxies of its caches and their
- * managers, and applies the evictions of other members. Thread-safe.
+ * Knows which caches of an application are shared, and gives them and their managers the proxies
+ * that detect changes. Thread-safe.
  */
-final class SharedCaches implements LocalCaches {
+final class SharedCaches {
 
   /** The instance in which the caches live. */
   @FunctionalInterface
@@ -40,6 +40,9 @@ final class SharedCaches implements LocalCaches {
      * @param deferred whether this instance's own cache changes only at the commit
      */
     void send(Eviction eviction, boolean deferred);
+
+    /** Tells the other members that a cache reloads here. */
+    default void tell(Reloading cache) {}
 
     /** Returns the node's monotonic time. */
     default long nanoTime() {
@@ -57,8 +60,6 @@ final class SharedCaches implements LocalCaches {
 
   private record Watcher(Consumer<String> shared, Consumer<String> removed) {}
 
-  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
-
   private final Map<String, SharedCache> caches = new ConcurrentHashMap<>();
   private final CacheManagers managers = new CacheManagers();
   private final CacheNames listed;
@@ -68,16 +69,11 @@ final class SharedCaches implements LocalCaches {
   private final Changes changes;
   private final List<Watcher> watchers = new ArrayList<>();
   private final Set<String> unsharedRegions = ConcurrentHashMap.newKeySet();
-  private final Set<String> warnedOf = ConcurrentHashMap.newKeySet();
-
-  /** The names in the annotations that load, such as {@code @Cacheable}. */
-  private final Set<String> loaded = ConcurrentHashMap.newKeySet();
+  private final Reloads reloads;
 
   /** Held weakly, because a scoped manager ends with its request or session. */
   private final Set<CacheProxies> proxies =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-
-  private volatile boolean left;
 
   /** Shares caches without excluding any. */
   SharedCaches(Set<String> names, Consumer<Eviction> others) {
@@ -95,6 +91,7 @@ final class SharedCaches implements LocalCaches {
     this.excluded = new CacheNames(exclude);
     this.host = host;
     this.changes = new Changes(this::send);
+    this.reloads = new Reloads(this, host);
     listed.words().stream().filter(this::selects).forEach(this::share);
   }
 
@@ -102,17 +99,11 @@ final class SharedCaches implements LocalCaches {
     synchronized (watchers) {
       var cache = caches.get(name);
       if (cache == null) {
-        var copies =
-            new Copies(
-                new Misses(name, host::nanoTime),
-                () -> EveryInstance.runsThis() || host.isStarting());
-        copies.setLeft(left);
-        if (loaded.contains(name)) {
-          copies.loaderFound();
-        }
+        var copies = new Copies(name, host::nanoTime, reloads::hasLeft);
         cache = new SharedCache(name, managers, this::isEvicted, copies, changes);
         if (!excluded.contains(name)) {
           caches.put(name, cache);
+          reloads.inform(cache);
           watchers.forEach(watcher -> watcher.shared.accept(name));
         }
       }
@@ -123,12 +114,16 @@ final class SharedCaches implements LocalCaches {
   SharedCache share(String name, Cache store) {
     var cache = share(name);
     cache.add(store);
+    if (isEvicted(store) && Store.of(store).loads()) {
+      reloads.filled(cache, Filling.BY_LOADER);
+    }
     return cache;
   }
 
   /** Lets go of a cache that a manager has removed, and of its name if nothing else has it. */
   void removed(String name) {
     List.copyOf(proxies).forEach(each -> each.forget(name));
+    listed.forget(name);
     var cache = caches.get(name);
     if (cache == null
         || listed.contains(name)
@@ -136,7 +131,6 @@ final class SharedCaches implements LocalCaches {
         || !managers.cachesNamed(name).isEmpty()) {
       return;
     }
-    listed.forget(name);
     letGo(cache);
     // Code that still has the cache gets no evictions until it next stores.
     cache.clear();
@@ -184,52 +178,14 @@ final class SharedCaches implements LocalCaches {
     }
   }
 
-  /** Notes the names in the annotations that load, whose caches reload before their first use. */
-  void addLoaded(Set<String> names) {
-    loaded.addAll(names);
-    named(names).forEach(cache -> cache.copies().loaderFound());
+  Reloads reloads() {
+    return reloads;
   }
 
-  void loaderFound(SharedCache cache) {
-    cache.copies().loaderFound();
-    if (cache.dropEarlyEntries()) {
-      droppedEarlyEntries(cache);
-    }
-  }
-
-  void droppedEarlyEntries(SharedCache cache) {
-    host.droppedEarlyEntries(List.of(cache.name()));
-  }
-
-  boolean hasLeft() {
-    return left;
-  }
-
-  /** Drops the copies that were loaded before the node could receive evictions. */
-  void dropEarlyEntries() {
-    var dropped = new ArrayList<String>();
-    for (var cache : named(names())) {
-      if (cache.dropCopies()) {
-        dropped.add(cache.name());
-      }
-    }
-    if (!dropped.isEmpty()) {
-      host.droppedEarlyEntries(dropped);
-    }
-  }
-
-  /** Says whether the node has left the cluster. From then on, no copy is kept. */
-  void setLeft(boolean hasLeft) {
-    synchronized (watchers) {
-      if (left == hasLeft) {
-        return;
-      }
-      left = hasLeft;
-      caches.values().forEach(cache -> cache.copies().setLeft(hasLeft));
-    }
-    if (hasLeft) {
-      named(names()).forEach(SharedCache::dropCopies);
-    }
+  /** Returns which instances run the calling code. */
+  Runners runners() {
+    var declared = CodeRun.runners();
+    return declared != null ? declared : host.isStarting() ? Runners.ALL : Runners.ONE;
   }
 
   /** Returns whether no cache names are configured, so that local caches are shared by default. */
@@ -323,13 +279,6 @@ final class SharedCaches implements LocalCaches {
       }
     }
     send(Eviction.reset(scope));
-  }
-
-  @Override
-  public List<String> resetBy(List<KeyText> scope) {
-    var names = managers.namesOf(scope.getFirst().text());
-    scope.subList(1, scope.size()).forEach(cleared -> names.remove(cleared.text()));
-    return names.stream().filter(this::isShared).toList();
   }
 
   Changes changes() {
@@ -433,29 +382,14 @@ final class SharedCaches implements LocalCaches {
             Cache.class,
             cache,
             call ->
-                call.name().equals("put")
-                    ? changes.make(call, shared, call.arguments()[0])
+                call.name().equals("put") && call.arguments()[0] != null
+                    ? changes.put(call, shared, true)
                     : call.proceed());
   }
 
-  /** Counts a clear that is sent because a Hibernate key could not be encoded. */
-  void countKeyClear(String region) {
-    named(List.of(region)).forEach(SharedCache::countKeyClear);
-  }
-
-  /**
-   * Returns how often a key could not be encoded or evicted here, so that the cache was cleared
-   * instead.
-   */
-  long keyClears(String cache) {
-    var shared = caches.get(cache);
-    return shared == null ? 0 : shared.keyClears();
-  }
-
-  /** Returns how many recent misses of a cache were forgotten for lack of room. */
-  long forgottenMisses(String cache) {
-    var shared = caches.get(cache);
-    return shared == null ? 0 : shared.copies().misses().forgotten();
+  /** Returns one of a cache's counters, or 0 if it is not shared. */
+  long count(String cache, ToLongFunction<SharedCache> counter) {
+    return named(List.of(cache)).stream().mapToLong(counter).sum();
   }
 
   /** Returns the names that are shared so far, without asking a manager. */
@@ -467,8 +401,7 @@ final class SharedCaches implements LocalCaches {
    * Returns the names of the shared caches. Hibernate's regions come first so that they are cleared
    * first, because Spring's caches are often filled from them.
    */
-  @Override
-  public Set<String> names() {
+  Set<String> names() {
     managers.names().forEach(this::isShared);
     var all = known();
     var ordered = new LinkedHashSet<String>();
@@ -490,42 +423,11 @@ final class SharedCaches implements LocalCaches {
     return caches.containsKey(name);
   }
 
-  @Override
-  public boolean accepts(String name) {
-    if (isShared(name)) {
-      return true;
-    }
-    if (!excluded.contains(name)
-        && !warnedOf.contains(name)
-        && mayGoStale(name)
-        && warnedOf.add(name)) {
-      log.warn(
-          "Another instance shares the evictions of cache '{}', but this one ignores them and may"
-              + " keep stale entries. List it in memberlist.cache-eviction.caches here too",
-          UntrustedText.escape(name));
-    }
-    return false;
-  }
-
-  private boolean mayGoStale(String name) {
-    return unsharedRegions.contains(name)
-        || !managers.cachesNamed(name).stream().allMatch(managers::isSharedStore);
-  }
-
-  @Override
-  public void clear(String cache) {
-    named(List.of(cache)).forEach(SharedCache::clear);
-  }
-
-  @Override
-  public boolean evict(String cache, KeyText key) {
-    var shared = caches.get(cache);
-    return shared == null || shared.evict(key);
-  }
-
-  @Override
-  public void search(String cache, List<KeyText> keys) {
-    named(List.of(cache)).forEach(shared -> shared.search(keys));
+  /** Returns whether a cache that is not shared has entries here that nobody has excluded. */
+  boolean mayGoStale(String name) {
+    return !excluded.contains(name)
+        && (unsharedRegions.contains(name)
+            || !managers.cachesNamed(name).stream().allMatch(managers::isSharedStore));
   }
 
   /** Returns the shared caches of these names, without any that has been removed meanwhile. */

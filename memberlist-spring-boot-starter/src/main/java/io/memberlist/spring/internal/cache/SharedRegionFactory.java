@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.cache;
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.KeyText;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.hibernate.boot.spi.SessionFactoryOptions;
@@ -51,12 +52,12 @@ final class SharedRegionFactory implements RegionFactory {
 
   /** Returns whether a region may be stale, because the node has left and gets no evictions. */
   boolean missesEvictions(String region) {
-    return caches.hasLeft() && shares(region);
+    return caches.reloads().hasLeft() && shares(region);
   }
 
   void countKeyClear(String region) {
     if (shares(region)) {
-      caches.countKeyClear(region);
+      caches.named(List.of(region)).forEach(SharedCache::countKeyClear);
     }
   }
 

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -31,7 +32,7 @@ interface Store {
     } else if (store instanceof Map<?, ?> map) {
       // The clients of data grids are maps too.
       boolean local = cache instanceof ConcurrentMapCache || Stores.isOfJdk(map.getClass());
-      return new OfMap(map, local, false);
+      return new OfMap(map, map::get, local, false);
     }
     return Stores.isAny(Stores.EHCACHE, store) ? OfEhcache.of(store) : UNKNOWN;
   }
@@ -78,13 +79,22 @@ interface Store {
     return key == null;
   }
 
-  /** A map, or Caffeine. */
-  record OfMap(Map<?, ?> entries, @Override boolean isLocal, @Override boolean loads)
+  /** A map, or Caffeine. {@code quietly} reads an entry without counting or refreshing it. */
+  record OfMap(
+      Map<?, ?> entries,
+      Function<Object, @Nullable Object> quietly,
+      @Override boolean isLocal,
+      @Override boolean loads)
       implements Store {
 
+    @SuppressWarnings("unchecked")
     static OfMap ofCaffeine(Object store) {
-      var cache = (com.github.benmanes.caffeine.cache.Cache<?, ?>) store;
-      return new OfMap(cache.asMap(), true, cache instanceof LoadingCache);
+      var cache = (com.github.benmanes.caffeine.cache.Cache<Object, ?>) store;
+      return new OfMap(
+          cache.asMap(),
+          key -> cache.policy().getIfPresentQuietly(key),
+          true,
+          cache instanceof LoadingCache);
     }
 
     @Override
@@ -127,7 +137,9 @@ interface Store {
       var ehcache = unwrap(Stores.EHCACHE);
       try {
         return (ehcache != null && OfEhcache.of(ehcache).declaresLoaderWriter())
-            || setting.test(cache.getConfiguration(CompleteConfiguration.class));
+            || (cache.getConfiguration(CompleteConfiguration.class)
+                    instanceof CompleteConfiguration<?, ?> all
+                && setting.test(all));
       } catch (IllegalArgumentException _) {
         return false; // Its provider has configured it without JCache.
       }
@@ -136,8 +148,8 @@ interface Store {
     private @Nullable Object unwrap(List<Class<?>> library) {
       try {
         return library.isEmpty() ? null : cache.unwrap(library.getFirst());
-      } catch (IllegalArgumentException _) {
-        return null;
+      } catch (RuntimeException _) {
+        return null; // It is of another provider.
       }
     }
 

@@ -8,6 +8,7 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.support.NullValue;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -99,6 +100,29 @@ final class Stores {
   static boolean isMapOrCaffeine(Cache cache) {
     return cache.getClass() == ConcurrentMapCache.class
         || cache.getClass().getName().equals("org.springframework.cache.caffeine.CaffeineCache");
+  }
+
+  /** Returns whether the native store holds the very objects that were put. */
+  static boolean showsValues(Cache cache) {
+    return isMapOrCaffeine(cache)
+        && !(cache instanceof ConcurrentMapCache map && map.isStoreByValue());
+  }
+
+  /**
+   * Returns the entry of a local cache without loading it, or null. That counts as a hit unless the
+   * cache {@link #showsValues}.
+   */
+  static Cache.@Nullable ValueWrapper peek(Cache cache, Object key) {
+    var store = Store.of(cache);
+    if (showsValues(cache) && store instanceof Store.OfMap map) {
+      var value = map.quietly().apply(key);
+      return value == null ? null : () -> value instanceof NullValue ? null : value;
+    }
+    try {
+      return store.isLocal() && store.contains(key) ? cache.get(key) : null;
+    } catch (RuntimeException _) {
+      return null; // A disk tier may hold an entry that this version cannot read.
+    }
   }
 
   /** Returns the entries of a map or Caffeine cache that stores no futures, and otherwise null. */

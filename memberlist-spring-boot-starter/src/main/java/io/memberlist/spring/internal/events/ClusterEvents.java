@@ -13,7 +13,7 @@ import io.memberlist.spring.internal.Traces;
 import io.memberlist.spring.internal.status.EventBacklog;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.internal.status.NodeStart;
-import io.memberlist.spring.internal.transaction.CommitRepeats;
+import io.memberlist.spring.internal.transaction.EventOrder;
 import io.memberlist.spring.internal.transaction.TransactionManagers;
 import io.memberlist.spring.internal.transaction.Transactions;
 import java.time.Duration;
@@ -55,7 +55,7 @@ public final class ClusterEvents
   private final TransactionManagers managers = new TransactionManagers();
   private final Supplier<EventChannel.Parts> parts;
   private final EventConnection connection;
-  private volatile @Nullable CommitRepeats repeats;
+  private volatile @Nullable EventOrder order;
   private final Supplier<EventSender> sender;
 
   /** The thread that creates the application's beans; null once the listeners are registered. */
@@ -182,7 +182,7 @@ public final class ClusterEvents
   private String publish(Object event, String target, @Nullable String member) {
     managers.refuseReactiveCaller();
     var prepared = sender().prepare(event, target, member, null);
-    Transactions.afterCommit(prepared.send(), prepared.inDoubt(), prepared.commitFailed());
+    Transactions.afterCommit(inTurn(prepared.send()), prepared.inDoubt(), prepared.commitFailed());
     return prepared.id();
   }
 
@@ -198,13 +198,19 @@ public final class ClusterEvents
     connection.orderAfter(evictions);
   }
 
-  /** Makes the reactive publisher send these repeats of evictions before its events. */
-  public void sendAfter(CommitRepeats repeats) {
-    this.repeats = repeats;
+  /** Makes events follow the evictions of reactive transactions. */
+  public void sendIn(EventOrder order) {
+    this.order = order;
   }
 
-  @Nullable CommitRepeats repeats() {
-    return repeats;
+  /** Returns what sends an event in its turn. */
+  Runnable inTurn(Runnable send) {
+    var known = order;
+    return known == null ? send : () -> known.send(send);
+  }
+
+  @Nullable EventOrder order() {
+    return order;
   }
 
   public void warnOfOvertaking(String sender) {

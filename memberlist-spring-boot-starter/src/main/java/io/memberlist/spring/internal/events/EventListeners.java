@@ -2,13 +2,13 @@ package io.memberlist.spring.internal.events;
 
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import io.memberlist.channel.Gap;
+import io.memberlist.cluster.internal.CodeRun;
+import io.memberlist.cluster.internal.CodeRun.Runners;
 import io.memberlist.spring.cluster.ClusterEventsMissedEvent;
 import io.memberlist.spring.cluster.ReceivedClusterEvent;
-import io.memberlist.spring.internal.EveryInstance;
 import io.memberlist.spring.internal.Traces;
 import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
 import io.micrometer.observation.Observation;
-import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -92,55 +92,54 @@ final class EventListeners {
     return event instanceof Payload || (isDelivering() && delivering.get() == payload);
   }
 
-  void deliver(Object event, String origin, String id, long at, boolean local, byte[] trace) {
-    var received = new ReceivedClusterEvent<>(event, origin, id, Instant.ofEpochMilli(at), local);
+  void deliver(ReceivedClusterEvent<?> received, Runners receivers, byte[] trace) {
+    var event = received.getEvent();
     if (trace.length == 0) {
-      deliver(event, received, Observation.NOOP);
+      deliver(received, receivers, Observation.NOOP);
       return;
     }
     awaitRelease();
     var name = ClusterEventTypes.nameOf(event.getClass());
     var observation = traces.receive(Traces.Message.EVENT, name, trace);
     try {
-      observation.scoped(() -> deliver(event, received, observation));
+      observation.scoped(() -> deliver(received, receivers, observation));
     } finally {
       observation.stop();
     }
   }
 
-  private void deliver(Object event, ReceivedClusterEvent<?> received, Observation observation) {
+  private void deliver(
+      ReceivedClusterEvent<?> received, Runners receivers, Observation observation) {
+    var event = received.getEvent();
     if (!(publisher instanceof ApplicationContext)
         || event instanceof ApplicationEvent
         || event instanceof ResolvableTypeProvider) {
-      tell(event, event, observation);
-      tell(received, event, observation);
+      tell(event, event, receivers, observation);
+      tell(received, event, receivers, observation);
       return;
     }
     var known = types.computeIfAbsent(event.getClass(), Types::of);
-    tell(new Payload(publisher, event, known.event), event, observation);
-    tell(new Payload(publisher, received, known.received), event, observation);
+    tell(new Payload(publisher, event, known.event), event, receivers, observation);
+    tell(new Payload(publisher, received, known.received), event, receivers, observation);
   }
 
   void missed(String sender, Gap.Cause cause) {
     counts.count(Outcome.MISSED, 1);
     var event = new ClusterEventsMissedEvent(source, sender, cause);
-    tell(event, event, Observation.NOOP);
+    tell(event, event, Runners.ALL, Observation.NOOP);
   }
 
-  private void tell(Object published, Object event, Observation observation) {
+  private void tell(Object published, Object event, Runners receivers, Observation observation) {
     if (stopped) {
       return;
     }
     awaitRelease();
     boolean interrupted = Thread.currentThread().isInterrupted();
-    boolean everywhere = EveryInstance.set(true);
-    try {
+    try (var _ = CodeRun.begin(receivers)) {
       ScopedValue.where(delivering, event).run(() -> publisher.publishEvent(published));
     } catch (Throwable e) {
       observation.error(e);
       log.error("A listener of {} failed", event.getClass().getSimpleName(), e);
-    } finally {
-      EveryInstance.set(everywhere);
     }
     if (!interrupted) {
       Thread.interrupted(); // an interrupt that a listener leaves behind would hit the next one

@@ -1,9 +1,12 @@
 package io.memberlist.spring.internal.events;
 
 import io.memberlist.channel.Channel;
+import io.memberlist.cluster.internal.CodeRun.Runners;
 import io.memberlist.internal.DefaultBacklog;
+import io.memberlist.spring.cluster.ReceivedClusterEvent;
 import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.UUID;
@@ -30,7 +33,8 @@ final class LocalEvents {
 
   private static final long BATCH_NANOS = 100_000_000;
 
-  private record Entry(Object event, UUID id, long at, byte[] trace, int bytes, long queuedAt) {}
+  private record Entry(
+      Object event, UUID id, long at, Runners receivers, byte[] trace, int bytes, long queuedAt) {}
 
   private final Supplier<String> name;
   private final Channel channel;
@@ -68,6 +72,7 @@ final class LocalEvents {
             event,
             message.id(),
             message.at(),
+            message.receivers(),
             message.trace(),
             encodedBytes + OVERHEAD_BYTES,
             channel.nanoTime());
@@ -163,7 +168,10 @@ final class LocalEvents {
       notices.dropped(name.get());
     }
     if (entry != null) {
-      listeners.deliver(entry.event, name.get(), entry.id.toString(), entry.at, true, entry.trace);
+      var at = Instant.ofEpochMilli(entry.at);
+      var received =
+          new ReceivedClusterEvent<>(entry.event, name.get(), entry.id.toString(), at, true);
+      listeners.deliver(received, entry.receivers, entry.trace);
     }
     return entry != null;
   }

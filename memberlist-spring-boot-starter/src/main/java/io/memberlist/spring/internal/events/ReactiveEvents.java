@@ -31,7 +31,11 @@ record ReactiveEvents(ClusterEvents events, String target, @Nullable String memb
               .map(Observation.class::cast);
       var prepared = events.sender().prepare(event, target, member, parent.orElse(null));
       SubscriberTransactions.afterCommit(
-          context, events.repeats(), prepared.send(), prepared.inDoubt(), prepared.commitFailed());
+          context,
+          events.order(),
+          events.inTurn(prepared.send()),
+          prepared.inDoubt(),
+          prepared.commitFailed());
       return Mono.just(prepared.id());
     });
   }

@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.jobs;
 
-import io.memberlist.spring.internal.EveryInstance;
+import io.memberlist.cluster.internal.CodeRun;
+import io.memberlist.cluster.internal.CodeRun.Runners;
 import io.memberlist.spring.internal.jobs.JobCall.Due;
 import io.memberlist.spring.internal.jobs.JobCall.Granted;
 import java.lang.reflect.Array;
@@ -125,14 +126,12 @@ final class JobGuard implements MethodInterceptor {
   private static @Nullable Object run(MethodInvocation invocation, JobRun run) throws Throwable {
     run.begin();
     Throwable failure = null;
-    boolean everywhere = EveryInstance.set(false);
-    try {
+    try (var _ = CodeRun.begin(Runners.ONE)) {
       return invocation.proceed();
     } catch (Throwable e) {
       failure = e;
       throw e;
     } finally {
-      EveryInstance.set(everywhere);
       try (run) {
         run.end(failure);
       }

@@ -4,6 +4,8 @@ import io.memberlist.Memberlist;
 import io.memberlist.cluster.Coordinator;
 import io.memberlist.cluster.Coordinator.Turn;
 import io.memberlist.cluster.Job;
+import io.memberlist.cluster.internal.CodeRun;
+import io.memberlist.cluster.internal.CodeRun.Runners;
 import io.memberlist.cluster.internal.coordinator.Election;
 import io.memberlist.cluster.internal.coordinator.JobView;
 import io.memberlist.cluster.internal.coordinator.Period;
@@ -327,7 +329,7 @@ final class JobRunner {
   private void run(String job, Turn turn, Runnable work) {
     var run = new JobRun(this, job, NAMED_IN_CODE, Cause.SCHEDULER, turn).begin();
     Throwable failure = null;
-    try {
+    try (var _ = CodeRun.begin(Runners.SOME)) {
       work.run();
     } catch (Throwable e) {
       failure = e;

@@ -4,6 +4,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.cluster.Coordinator;
 import io.memberlist.cluster.Job;
 import io.memberlist.cluster.RunNowException;
+import io.memberlist.cluster.internal.CodeRun;
 import io.memberlist.cluster.internal.runnow.RunFailures;
 import io.memberlist.spring.cluster.CoordinatorGrantedEvent;
 import io.memberlist.spring.cluster.CoordinatorRevokedEvent;
@@ -94,6 +95,7 @@ public final class NodeCoordinator extends MemberlistCoordinator
 
   @Override
   public boolean isCoordinator() {
+    CodeRun.askedForWork();
     var entered = consult();
     return entered != null && entered.isCoordinator();
   }
@@ -106,6 +108,7 @@ public final class NodeCoordinator extends MemberlistCoordinator
 
   @Override
   public void runOnce(String job, Instant due, Runnable work) {
+    CodeRun.askedForWork();
     var entered = enter();
     if (entered != null) {
       entered.runner().runOnce(job, due, work);

@@ -18,8 +18,20 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class EnclosingScopes implements TransactionExecutionListener {
 
-  /** A thread's open transactions, and the tasks that wait until none is left. */
-  private record Open(List<TransactionExecution> transactions, HeldTasks tasks) {}
+  /** A thread's open transactions. Every transaction comes here, so this allocates little. */
+  private static final class Open {
+    final List<TransactionExecution> transactions = new ArrayList<>(2);
+
+    /** What waits until no transaction is left, or null if nothing does. */
+    @Nullable HeldTasks tasks;
+
+    HeldTasks tasks() {
+      if (tasks == null) {
+        tasks = new HeldTasks();
+      }
+      return tasks;
+    }
+  }
 
   /** A scope that has synchronization but no transaction. */
   private record Scope(HeldTasks tasks) implements TransactionSynchronization {
@@ -56,7 +68,7 @@ final class EnclosingScopes implements TransactionExecutionListener {
     boolean active =
         current != null || TransactionSynchronizationManager.isActualTransactionActive();
     if (open != null && open.transactions.size() > (active ? 1 : 0)) {
-      return open.tasks;
+      return open.tasks();
     }
     if (active || !TransactionSynchronizationManager.isSynchronizationActive()) {
       return null;
@@ -76,7 +88,7 @@ final class EnclosingScopes implements TransactionExecutionListener {
     if (failure == null && !transaction.isNested()) {
       var open = OPEN.get();
       if (open == null) {
-        open = new Open(new ArrayList<>(), new HeldTasks());
+        open = new Open();
         OPEN.set(open);
       }
       open.transactions.add(transaction);
@@ -99,10 +111,17 @@ final class EnclosingScopes implements TransactionExecutionListener {
       return;
     }
     // Spring calls no further listener after one has thrown, so others may have ended unseen.
-    open.transactions.removeIf(each -> each.equals(transaction) || each.isCompleted());
-    if (open.transactions.isEmpty()) {
-      OPEN.remove();
-      open.tasks.complete(STATUS_COMMITTED);
+    var all = open.transactions;
+    for (int i = all.size() - 1; i >= 0; i--) {
+      if (all.get(i).equals(transaction) || all.get(i).isCompleted()) {
+        all.remove(i);
+      }
+    }
+    if (all.isEmpty()) {
+      OPEN.set(null); // A removal would make the next transaction allocate the thread's entry anew.
+      if (open.tasks != null) {
+        open.tasks.complete(STATUS_COMMITTED);
+      }
     }
   }
 }

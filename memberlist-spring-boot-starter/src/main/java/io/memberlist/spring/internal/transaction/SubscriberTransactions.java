@@ -20,22 +20,22 @@ public final class SubscriberTransactions {
    * Like {@link Transactions#afterCommit}, for the context's transaction. Falls back to that method
    * if there is none.
    *
-   * @param repeats the evictions to send first, or null if no caches are shared
+   * @param order what the event must follow, or null if no caches are shared
    */
   public static void afterCommit(
       ContextView context,
-      @Nullable CommitRepeats repeats,
+      @Nullable EventOrder order,
       Runnable committed,
       Runnable inDoubt,
       Runnable commitFailed) {
     var own = Transactions.PRESENT ? Synchronization.in(context) : null;
     if (own == null) {
-      if (repeats != null) {
-        repeats.sendBeforeEvent(false);
+      if (order != null) {
+        order.repeats().sendBeforeEvent(false);
       }
       Transactions.afterCommit(committed, inDoubt, commitFailed);
     } else {
-      Runnable inOrder = () -> own.runAfterEvictions(committed, repeats, context);
+      Runnable inOrder = () -> own.runAfterEvictions(committed, order, context);
       own.tasks.add(new Task(inOrder, inDoubt, commitFailed, Kind.ORDINARY));
     }
   }
@@ -80,7 +80,6 @@ public final class SubscriberTransactions {
     private final HeldTasks tasks = new HeldTasks();
     private final TransactionContext transaction;
     private final AtomicBoolean repeated = new AtomicBoolean();
-    private volatile boolean onlyCallback;
 
     private Synchronization(TransactionContext transaction) {
       this.transaction = transaction;
@@ -109,20 +108,17 @@ public final class SubscriberTransactions {
       }
     }
 
-    /**
-     * Runs a task of the committed transaction after its evictions. It waits for those of the
-     * method's annotations only if there is no other callback, whose events would overtake it.
-     */
-    void runAfterEvictions(Runnable task, @Nullable CommitRepeats repeats, ContextView context) {
-      if (repeats != null && !repeated.getAndSet(true)) {
-        repeats.sendBeforeEvent(true);
+    /** Sends an event of the committed transaction after its evictions. */
+    void runAfterEvictions(Runnable send, @Nullable EventOrder order, ContextView context) {
+      if (order != null && !repeated.getAndSet(true)) {
+        order.repeats().sendBeforeEvent(true);
+        var call = new Call(transaction.getCurrentTransactionName());
+        if (context.hasKey(call)) {
+          var release = order.hold();
+          context.<HeldTasks>get(call).add(new Task(release, release, release, Kind.FOREIGN));
+        }
       }
-      var call = new Call(transaction.getCurrentTransactionName());
-      if (onlyCallback && context.hasKey(call)) {
-        context.<HeldTasks>get(call).add(new Task(task, task, task, Kind.FOREIGN));
-      } else {
-        task.run();
-      }
+      send.run();
     }
 
     /**
@@ -137,16 +133,6 @@ public final class SubscriberTransactions {
     @Override
     public Mono<Void> beforeCommit(boolean readOnly) {
       return Mono.fromRunnable(tasks::beforeCommit);
-    }
-
-    /**
-     * Counts the callbacks now, because Spring forgets them before it calls {@code afterCommit}.
-     */
-    @Override
-    public Mono<Void> beforeCompletion() {
-      var callbacks = transaction.getSynchronizations();
-      onlyCallback = callbacks != null && callbacks.size() == 1;
-      return Mono.empty();
     }
 
     /**

@@ -6,9 +6,9 @@
  * events until the transactional method's cache annotations have evicted.
  *
  * <p>In reactive code, {@code SubscriberTransactions} serves {@code ReactiveClusterEventPublisher},
- * {@code R2dbcSavepoints} tells it of nested transactions, and {@code CommitRepeats} repeats
- * evictions. A plain call cannot find a reactive transaction, so {@code TransactionManagers}
- * refuses it.
+ * {@code R2dbcSavepoints} tells it of nested transactions, {@code CommitRepeats} repeats evictions,
+ * and {@code EventOrder} keeps events behind them. A plain call cannot find a reactive transaction,
+ * so {@code TransactionManagers} refuses it.
  */
 @NullMarked
 package io.memberlist.spring.internal.transaction;

@@ -448,10 +448,10 @@ class CacheChangesTest {
   void managersAndCachesKeepTheirClasses() {
     var caffeine = context.getBean(CaffeineCacheManager.class);
     var cache = (CaffeineCache) caffeine.getCache("prices");
-    cache.put("tea", "price");
+    cache.put("cocoa", "price");
 
     assertThat(cache.getName()).isEqualTo("prices");
-    assertThat(cache.getAsyncCache().asMap()).containsKey("tea");
+    assertThat(cache.getAsyncCache().asMap()).containsKey("cocoa");
     assertThat(caffeine.getCache("prices")).isSameAs(cache).isEqualTo(cache);
     assertThat(context.getBean("maps", ConcurrentMapCacheManager.class).getCache("prices"))
         .isInstanceOf(ConcurrentMapCache.class);

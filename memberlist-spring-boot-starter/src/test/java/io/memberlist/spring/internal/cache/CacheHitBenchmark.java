@@ -1,14 +1,20 @@
 package io.memberlist.spring.internal.cache;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.spring.test.TestApplication;
 import java.lang.management.ManagementFactory;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.springframework.cache.CacheManager;
@@ -80,6 +86,69 @@ class CacheHitBenchmark {
       }
     }
     softly.assertAll();
+  }
+
+  record Price(String sku, long cents, Instant since) {}
+
+  static final class Link {
+    Link next = this;
+  }
+
+  /** Compares with hits, of which about 10,000 take a millisecond. */
+  @Test
+  void aPutOfAnySizeOrShapeTakesLessThanFiveThousandHits() {
+    var mesh = Stream.generate(ArrayList<Object>::new).limit(100).toList();
+    mesh.forEach(each -> each.addAll(mesh));
+    var ring = new Link();
+    for (int i = 0; i < 500_000; i++) {
+      var link = new Link();
+      link.next = ring.next;
+      ring.next = link;
+    }
+    var values = new LinkedHashMap<String, Object>();
+    values.put("a record", prices(1).getFirst());
+    values.put("1,000 records", prices(1_000));
+    values.put("100 kB of text", "x".repeat(100_000));
+    values.put("8 MB of bytes", new byte[8 << 20]);
+    values.put("8 MB of records", prices(80_000));
+    values.put("8 MB in lists of lists", Stream.generate(() -> prices(300)).limit(300).toList());
+    values.put(
+        "a map of 1,500 records", prices(1_500).stream().collect(toMap(Price::sku, it -> it)));
+    values.put("100 objects that all know each other", mesh);
+    values.put("a ring of 500,000 objects", ring);
+    var softly = new SoftAssertions();
+    try (var plain = new AnnotationConfigApplicationContext(Shop.class);
+        var shared =
+            TestApplication.startWithoutWeb(
+                List.of(Shop.class), "memberlist.cache-eviction.enabled=true")) {
+      var cache = shared.context().getBean(CacheManager.class).getCache("prices");
+      var hits = DoubleStream.generate(() -> nanos(plain.getBean(Prices.class)::plain));
+      double hit = hits.limit(WARM_UPS).min().orElseThrow();
+      values.forEach((name, value) -> {
+        double put = medianNanos(() -> cache.put("sku", value));
+        System.out.printf("put of %s: %.1f µs, or %.0f hits%n", name, put / 1000, put / hit);
+        softly.assertThat(put / hit).as(name).isLessThan(5_000);
+      });
+    }
+    softly.assertAll();
+  }
+
+  private static List<Price> prices(int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> new Price("sku-" + i, i, Instant.now()))
+        .toList();
+  }
+
+  private static double medianNanos(Runnable call) {
+    var clock = ManagementFactory.getThreadMXBean();
+    var nanos = new double[2_000];
+    for (int i = 0; i < nanos.length; i++) {
+      long before = clock.getCurrentThreadCpuTime();
+      call.run();
+      nanos[i] = clock.getCurrentThreadCpuTime() - before;
+    }
+    Arrays.sort(nanos);
+    return nanos[nanos.length / 2];
   }
 
   private static double ratio(

@@ -1,9 +1,12 @@
 package io.memberlist.spring.internal.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.lang.ref.WeakReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -16,6 +19,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** A hit changes nothing, so it allocates at most a quarter more than without eviction. */
 class CacheHitCostTest extends EvictingContext {
@@ -46,6 +50,11 @@ class CacheHitCostTest extends EvictingContext {
     @Cacheable("prices")
     public String listed(String item) {
       return item;
+    }
+
+    @Cacheable(cacheNames = "prices", unless = "#result == null")
+    public String absent(String item) {
+      return null;
     }
 
     @Cacheable("other")
@@ -82,6 +91,41 @@ class CacheHitCostTest extends EvictingContext {
           var prices = beans.getBean(Prices.class);
           return item -> prices.synced(item, 1);
         });
+  }
+
+  @Test
+  void aTransactionThatTouchesNoCacheAllocatesUnderAHundredBytesMore() {
+    start(Plain.class, NoDatabase.class);
+    var watched = new TransactionTemplate(context.getBean(NoDatabase.class));
+    var plain = new TransactionTemplate(new NoDatabase());
+
+    long more = Long.MAX_VALUE;
+    for (int round = 0; round < MOST_ROUNDS && more >= 100; round++) {
+      long with = allocated(item -> watched.execute(_ -> item));
+      more = (with - allocated(item -> plain.execute(_ -> item))) / CALLS;
+    }
+
+    assertThat(more).isLessThan(100);
+  }
+
+  @Test
+  void aMissThatStoresNothingKeepsNoKey() {
+    start(Plain.class, Prices.class);
+    var cache = context.getBean(CacheManager.class).getCache("prices");
+    var annotated = missed(context.getBean(Prices.class)::absent);
+    var byHand = missed(cache::get);
+
+    await()
+        .until(() -> {
+          System.gc();
+          return annotated.get() == null && byHand.get() == null;
+        });
+  }
+
+  private static WeakReference<String> missed(Consumer<String> lookup) {
+    var key = "x".repeat(10_000);
+    lookup.accept(key);
+    return new WeakReference<>(key);
   }
 
   private void assertCheap(

@@ -27,14 +27,23 @@ final class Evictions {
     return new Eviction(cache, new KeyText("text", key));
   }
 
-  /** Shares these caches of a context whose node never starts, and notes what it sends. */
+  /**
+   * Shares these caches of a context whose node never starts, and notes what it sends, without
+   * digests.
+   */
   static void share(GenericApplicationContext context, Set<String> caches, List<Object> sent) {
     var outbox = mock(EvictionSender.class);
-    doAnswer(call -> sent.add(call.getArgument(0))).when(outbox).send(any());
+    doAnswer(call -> sent.add(call.<Eviction>getArgument(0).sparing(Eviction.NO_DIGEST)))
+        .when(outbox)
+        .send(any());
     var evictions =
         new CacheEvictions(
-            caches, Set.of(), Set.of(), () -> List.of(event -> ""), () -> managersOf(context));
-    ReflectionTestUtils.setField(evictions, "outbox", outbox);
+            caches,
+            Set.of(),
+            Set.of(),
+            () -> List.of(event -> ""),
+            () -> managersOf(context),
+            outbox);
     context.registerBean(CacheEvictions.class, () -> evictions);
     context.registerBean(Memberlist.class, () -> Memberlist.of(Config.local().build()));
   }
@@ -62,7 +71,7 @@ final class Evictions {
     var caches = cachesOf(context);
     if (eviction.key() == null) {
       caches.clear(eviction.cache());
-    } else if (!caches.evict(eviction.cache(), eviction.key())) {
+    } else if (!caches.evict(eviction.cache(), eviction.key(), eviction.digest())) {
       caches.search(eviction.cache(), List.of(eviction.key()));
     }
   }

@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.cache;
 
+import static io.memberlist.cluster.internal.eviction.Eviction.NO_DIGEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -42,11 +43,13 @@ class LoadsTest {
   }
 
   private void evictMany() {
-    IntStream.range(0, 100).forEach(key -> caches.evict("prices", new KeyText("int", "" + key)));
+    IntStream.range(0, 100)
+        .forEach(
+            key -> new LiveCaches(caches).evict("prices", new KeyText("int", "" + key), NO_DIGEST));
   }
 
   private void clear() {
-    caches.clear("prices");
+    new LiveCaches(caches).clear("prices");
   }
 
   static Stream<CacheManager> localManagers() {
@@ -66,7 +69,8 @@ class LoadsTest {
     var key = new Sku("tea");
     prices.get(key, () -> "old");
 
-    assertThat(caches.evict("prices", new KeyCodec().write(key))).isTrue();
+    assertThat(new LiveCaches(caches).evict("prices", new KeyCodec().write(key), NO_DIGEST))
+        .isTrue();
     assertThat(prices.get(key)).isNull();
   }
 
@@ -86,7 +90,7 @@ class LoadsTest {
           });
       assertThat(prices.get(1)).isNull();
     }
-    prices.get(1, () -> caches.evict("prices", new KeyText("int", "2")));
+    prices.get(1, () -> new LiveCaches(caches).evict("prices", new KeyText("int", "2"), NO_DIGEST));
     assertThat(prices.get(1)).as("a load that no eviction concerns").isNotNull();
   }
 

@@ -3,17 +3,21 @@ package io.memberlist.spring.internal.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.cluster.CacheClearedEvent;
 import io.memberlist.spring.cluster.ClusterEvent;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.cluster.RunOnCoordinator;
 import io.memberlist.spring.internal.events.ClusterEventCounts;
 import io.memberlist.spring.internal.events.ClusterEvents;
 import io.memberlist.spring.test.TestApplication;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +33,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** A put stays local in code that every instance runs, and only there. */
+/** A put stays local in code that every instance certainly runs, and only there. */
 @Tag("boot")
 @Tag("sockets")
 class PutsOfEveryInstanceTest {
@@ -63,6 +67,8 @@ class PutsOfEveryInstanceTest {
 
   static class Work {
     @Autowired Puts puts;
+    @Autowired Ownership ownership;
+    @Autowired MemberlistCoordinator coordinator;
 
     @Cacheable("prices")
     public String price(String sku) {
@@ -71,7 +77,14 @@ class PutsOfEveryInstanceTest {
 
     @EventListener
     public void on(Refreshed event) {
-      puts.in("listener");
+      switch (event.sku) {
+        case "isMine" -> ownership.isMine("tea");
+        case "mine" -> ownership.shards("all", 1).mine();
+        case "isCoordinator" -> coordinator.isCoordinator();
+        case "runOnce" -> coordinator.runOnce("import", Instant.now(), () -> {});
+        default -> {}
+      }
+      puts.in(event.sku);
     }
 
     @EventListener
@@ -123,13 +136,16 @@ class PutsOfEveryInstanceTest {
       var puts = alone.context().getBean(Puts.class);
       puts.in("ready");
       synchronized (puts) {
-        alone.context().getBean(ClusterEventPublisher.class).publish(new Refreshed("tea"));
+        var publisher = alone.context().getBean(ClusterEventPublisher.class);
+        Stream.of("isMine", "mine", "isCoordinator", "runOnce", "listener")
+            .forEach(place -> publisher.publish(new Refreshed(place)));
+        publisher.to(alone.memberlist().localNode()).publish(new Refreshed("addressed"));
       }
 
-      await().until(() -> puts.sent.size() == 7);
+      await().until(() -> puts.sent.size() == 12);
       assertThat(puts.sent.keySet())
-          .filteredOn(puts.sent::get)
-          .containsExactlyInAnyOrder("ready", "guarded", "request during startup");
+          .filteredOn(place -> !puts.sent.get(place))
+          .containsExactlyInAnyOrder("runner", "listener", "cleared");
       assertThat(puts.caches.getCache("prices").get("runner")).isNotNull();
       assertThat(puts.caches.getCache("prices").get("from disk")).isNull();
     }

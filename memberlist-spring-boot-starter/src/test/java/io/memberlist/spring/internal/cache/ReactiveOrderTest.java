@@ -232,6 +232,21 @@ class ReactiveOrderTest {
   }
 
   @Test
+  void itAlsoWaitsIfTheTransactionHasOtherCallbacks() {
+    var counts = a.context().getBean(ClusterEvents.class).counts();
+    long before = counts.get(Outcome.PUBLISHED);
+    var sentAtEviction = new CopyOnWriteArrayList<Long>();
+    shop(a).beforeEviction = () -> sentAtEviction.add(counts.get(Outcome.PUBLISHED));
+    shop(b).prices.put("gin", "old");
+
+    changes.mono("gin", publish("gin").then(afterCompletion(() -> {}))).block();
+    awaitEvents(1);
+
+    assertThat(sentAtEviction).containsExactly(before);
+    assertThat(heard).containsExactly("gin");
+  }
+
+  @Test
   void theEventOfAnAfterCommitListenerStaysBehindThoseOfItsTransaction() {
     changes
         .mono("rum", publish("first").then(afterCompletion(() -> publish("second").subscribe())))

@@ -64,6 +64,7 @@ class ReleasedBytesTest {
     caches.sendReset(manager, List.of("prices"));
 
     assertThat(sent).containsExactly(new Eviction("", released));
-    assertThat(caches.resetBy(released.parts())).containsExactly(cleared.split(" "));
+    assertThat(new LiveCaches(caches).resetBy(released.parts()))
+        .containsExactly(cleared.split(" "));
   }
 }

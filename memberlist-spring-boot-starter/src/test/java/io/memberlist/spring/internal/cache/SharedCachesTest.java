@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.cache;
 
+import static io.memberlist.cluster.internal.eviction.Eviction.NO_DIGEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -36,11 +37,11 @@ class SharedCachesTest {
     prices.put("tea", 1);
     prices.put("rum", 2);
 
-    caches.evict("prices", new KeyText("text", "tea"));
+    new LiveCaches(caches).evict("prices", new KeyText("text", "tea"), NO_DIGEST);
 
     assertThat(prices.get("tea")).isNull();
     assertThat(prices.get("rum")).isNotNull();
-    caches.clear("prices");
+    new LiveCaches(caches).clear("prices");
     assertThat(prices.get("rum")).isNull();
     assertThat(caches.existing()).containsExactly("prices");
   }
@@ -91,11 +92,11 @@ class SharedCachesTest {
                 "bean");
     var keys = Collections.nCopies(100, new KeyText("of a later version", "tea"));
 
-    assertThat(keys).noneMatch(key -> caches.evict("prices", key));
-    caches.search("prices", keys);
+    assertThat(keys).noneMatch(key -> new LiveCaches(caches).evict("prices", key, NO_DIGEST));
+    new LiveCaches(caches).search("prices", keys);
     prices.evict(new Object());
 
     assertThat(clears).hasValue(1);
-    assertThat(caches.keyClears("prices")).isEqualTo(2);
+    assertThat(caches.count("prices", SharedCache::keyClears)).isEqualTo(2);
   }
 }

@@ -90,7 +90,11 @@ class CommitRepeatsTest {
   private Mono<?> publish() {
     return Mono.deferContextual(context -> {
       SubscriberTransactions.afterCommit(
-          context, repeats, () -> repeated.add("event"), () -> {}, () -> {});
+          context,
+          new EventOrder(repeats, (_, _) -> () -> {}),
+          () -> repeated.add("event"),
+          () -> {},
+          () -> {});
       return Mono.empty();
     });
   }

@@ -11,25 +11,26 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Three caches, each filled from the one before as soon as it has lost its entry. */
-class EvictionQueuesTest implements LocalCaches {
+/** Four caches, each filled from the one before as soon as it has lost its entry. */
+class EvictionQueueTest implements LocalCaches {
 
-  private static final List<String> LAYERS = List.of("inner", "middle", "outer");
+  private static final List<String> LAYERS = List.of("first", "second", "third", "fourth");
 
   private final int[] cached = new int[LAYERS.size()];
+  private final List<String> clears = new ArrayList<>();
   private int database;
 
   @Test
   void noBurstOfClearsLeavesAnOldValue() {
     try (var cluster = VirtualCluster.of(1).nodes(1).started()) {
       var channel = cluster.nodes().get(0).memberlist().channel("test", ChannelHandler.NONE);
-      var queues = new EvictionQueues(channel, this);
+      var queue = new EvictionQueue(channel, this);
       for (int seed = 0; seed < 2_000; seed++) {
         var burst = burst(new Random(seed));
-        channel.execute(() -> burst.subList(0, 3).forEach(it -> queues.add("a", it, () -> {})));
+        channel.execute(() -> burst.subList(0, 3).forEach(it -> queue.add(it, () -> {})));
         channel.execute(() -> database++);
         channel.execute(
-            () -> burst.subList(3, burst.size()).forEach(it -> queues.add("a", it, () -> {})));
+            () -> burst.subList(3, burst.size()).forEach(it -> queue.add(it, () -> {})));
         cluster.advance(Duration.ofSeconds(2));
 
         assertThat(cached).as("seed %d: %s", seed, burst).containsOnly(database);
@@ -37,16 +38,33 @@ class EvictionQueuesTest implements LocalCaches {
     }
   }
 
+  @Test
+  void onlyAdjacentClearsOfOneCacheBecomeOneAndNoneWaitsForATimer() {
+    try (var cluster = VirtualCluster.of(1).nodes(1).started()) {
+      var channel = cluster.nodes().get(0).memberlist().channel("test", ChannelHandler.NONE);
+      var queue = new EvictionQueue(channel, this);
+      var applied = new ArrayList<String>();
+      var storm = List.of("first", "first", "first", "second", "first", "first");
+
+      channel.execute(
+          () -> storm.forEach(it -> queue.add(new Eviction(it, null), () -> applied.add(it))));
+      cluster.advance(Duration.ofMillis(1));
+
+      assertThat(clears).containsExactly("first", "second", "first");
+      assertThat(applied).isEqualTo(storm);
+    }
+  }
+
   /** Three unrelated evictions, and then a change from the inside out, with more in between. */
   private static List<Eviction> burst(Random random) {
     var burst = new ArrayList<Eviction>();
     for (int i = 0; i < 3; i++) {
-      burst.add(any(LAYERS.get(random.nextInt(3)), random));
+      burst.add(any(LAYERS.get(random.nextInt(4)), random));
     }
     for (var layer : LAYERS) {
       burst.add(any(layer, random));
       for (int i = random.nextInt(3); i > 0; i--) {
-        burst.add(any(LAYERS.get(random.nextInt(3)), random));
+        burst.add(any(LAYERS.get(random.nextInt(4)), random));
       }
     }
     return burst;
@@ -63,12 +81,13 @@ class EvictionQueuesTest implements LocalCaches {
 
   @Override
   public void clear(String cache) {
+    clears.add(cache);
     int layer = LAYERS.indexOf(cache);
     cached[layer] = layer == 0 ? database : cached[layer - 1];
   }
 
   @Override
-  public boolean evict(String cache, KeyText key) {
+  public boolean evict(String cache, KeyText key, long spared) {
     clear(cache);
     return true;
   }

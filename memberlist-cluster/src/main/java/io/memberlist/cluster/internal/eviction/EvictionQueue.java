@@ -1,0 +1,89 @@
+package io.memberlist.cluster.internal.eviction;
+
+import io.memberlist.channel.Channel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies evictions in the order of their arrival, because a cache could otherwise be refilled from
+ * another that is still stale. Adjacent clears of one cache become one: a clear waits for the
+ * messages that have already arrived, until one of them is something else. Use this class only from
+ * the callbacks and tasks of its channel, which run one at a time.
+ */
+final class EvictionQueue {
+
+  private static final Duration BETWEEN_SEARCHES = Duration.ofMillis(200);
+
+  private record Search(KeyText key, Runnable applied) {}
+
+  private record Clear(String cache, List<Runnable> applied) {}
+
+  private final Channel channel;
+  private final LocalCaches local;
+  private final Debouncer<Search> searches;
+  private @Nullable Clear due;
+
+  EvictionQueue(Channel channel, LocalCaches local) {
+    this.channel = channel;
+    this.local = local;
+    this.searches = new Debouncer<>(channel, Duration.ZERO, BETWEEN_SEARCHES, this::search);
+  }
+
+  /** Applies an eviction after the earlier ones, and then calls {@code applied}. */
+  void add(Eviction eviction, Runnable applied) {
+    var key = eviction.key();
+    if (key == null && due != null && due.cache.equals(eviction.cache())) {
+      due.applied.add(applied);
+      return;
+    }
+    clearIfDue();
+    if (key == null) {
+      due = new Clear(eviction.cache(), new ArrayList<>(List.of(applied)));
+      channel.execute(this::clearIfDue);
+    } else {
+      evict(eviction, key, applied);
+    }
+  }
+
+  /** Catches up after a restart, because a node drops its tasks and timers when it stops. */
+  void restart() {
+    clearIfDue();
+    searches.restart();
+  }
+
+  private void clearIfDue() {
+    var clear = due;
+    if (clear != null) {
+      due = null;
+      try {
+        local.clear(clear.cache);
+      } finally {
+        clear.applied.forEach(Runnable::run);
+      }
+    }
+  }
+
+  private void evict(Eviction eviction, KeyText key, Runnable applied) {
+    boolean found = true;
+    try {
+      found = local.evict(eviction.cache(), key, eviction.digest());
+    } finally {
+      if (found) {
+        applied.run();
+      }
+    }
+    if (!found) {
+      searches.add(eviction.cache(), new Search(key, applied));
+    }
+  }
+
+  private void search(String cache, List<Search> all) {
+    try {
+      local.search(cache, all.stream().map(Search::key).toList());
+    } finally {
+      all.forEach(search -> search.applied.run());
+    }
+  }
+}

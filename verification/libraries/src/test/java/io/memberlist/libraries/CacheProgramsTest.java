@@ -1,0 +1,510 @@
+package io.memberlist.libraries;
+
+import static io.memberlist.libraries.CacheTrio.listener;
+import static io.memberlist.libraries.CacheTrio.scheduled;
+import static io.memberlist.libraries.CachingShop.onAnotherThread;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.libraries.CacheTrio.Account;
+import io.memberlist.libraries.CacheTrio.Outcome;
+import io.memberlist.libraries.CachingShop.Kind;
+import java.io.Serializable;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The ordinary programs that use a shared cache, with the loads, hits and stale reads that each
+ * must show on three instances. Add a program here before you change a rule of {@code Copies}, so
+ * that no cure trades one for another unseen.
+ *
+ * <p>{@code @Cacheable} names the caches "prices" and "names", and {@code @CachePut} "filled".
+ * "users" is filled by hand, and "countries" is a table.
+ */
+@Tag("boot")
+class CacheProgramsTest {
+
+  record Program(String name, Outcome outcome, Consumer<CacheTrio> code) {
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  /** A value that differs on each instance. */
+  record Rate(long time) implements Serializable {}
+
+  private static Stream<Program> programs() {
+    return Stream.of(
+        // A change reaches the others. All three read, one changes, and all three read again.
+        right(
+            "evict",
+            new Outcome(6, 0, 0),
+            t -> {
+              t.each(3, i -> t.find(i, "ann"));
+              t.each(
+                  1,
+                  _ -> {
+                    t.revoke("ann");
+                    t.cache(0, "prices").evict("ann");
+                  });
+              t.each(3, i -> t.find(i, "ann"));
+            }),
+        right(
+            "write-through",
+            new Outcome(5, 1, 0),
+            t -> {
+              t.each(3, i -> t.aside(i, "ann"));
+              t.each(1, _ -> t.cache(0, "users").put("ann", t.revoke("ann")));
+              t.each(3, i -> t.aside(i, "ann"));
+            }),
+        right(
+            "find, modify, save and put",
+            new Outcome(5, 2, 0),
+            t -> {
+              t.each(3, i -> t.find(i, "ann"));
+              var ann = t.find(0, "ann");
+              ann.role = t.revoke("ann").role;
+              t.each(1, _ -> t.cache(0, "prices").put("ann", ann));
+              t.each(3, i -> t.find(i, "ann"));
+            }),
+        right(
+            "the same after 20,000 hits",
+            new Outcome(5, 20002, 0),
+            t -> {
+              t.each(3, i -> t.find(i, "ann"));
+              IntStream.range(0, 20_000).forEach(_ -> t.find(0, "ann"));
+              var ann = t.find(0, "ann");
+              ann.role = t.revoke("ann").role;
+              t.each(1, _ -> t.cache(0, "prices").put("ann", ann));
+              t.each(3, i -> t.find(i, "ann"));
+            }),
+        right(
+            "a scheduled method that has claimed a row",
+            new Outcome(5, 1, 0),
+            t -> {
+              t.each(3, i -> t.find(i, "ann"));
+              t.each(1, _ -> scheduled(() -> t.cache(0, "prices").put("ann", t.revoke("ann"))));
+              t.each(3, i -> t.find(i, "ann"));
+            }),
+        right(
+            "the same after an earlier run has missed the key",
+            new Outcome(4, 1, 0),
+            t -> {
+              t.each(2, i -> t.aside(i + 1, "ann"));
+              scheduled(() -> t.cache(0, "users").get("ann"));
+              t.each(1, _ -> scheduled(() -> t.cache(0, "users").put("ann", t.revoke("ann"))));
+              t.each(3, i -> t.aside(i, "ann"));
+            }),
+        right(
+            "a double-checked lookup",
+            new Outcome(5, 1, 0),
+            t -> {
+              t.each(
+                  3,
+                  i -> {
+                    if (t.cache(i, "users").get("ann") == null) {
+                      t.aside(i, "ann");
+                    }
+                  });
+              t.each(1, _ -> t.cache(0, "users").put("ann", t.revoke("ann")));
+              t.each(3, i -> t.aside(i, "ann"));
+            }),
+        right(
+            "a double-checked lookup whose second look finds the value",
+            new Outcome(5, 2, 0),
+            t -> {
+              t.cache(0, "users").get("ann");
+              onAnotherThread(() -> t.aside(0, "ann"));
+              t.each(3, i -> t.aside(i, "ann"));
+              t.each(1, _ -> t.cache(0, "users").put("ann", t.revoke("ann")));
+              t.each(3, i -> t.aside(i, "ann"));
+            }),
+        right(
+            "a writer that has never read",
+            new Outcome(4, 1, 0),
+            t -> {
+              t.each(2, i -> t.aside(i + 1, "ann"));
+              t.each(1, _ -> t.cache(0, "users").put("ann", t.revoke("ann")));
+              t.each(3, i -> t.aside(i, "ann"));
+            }),
+        right(
+            "a write during the very first load",
+            new Outcome(2, 0, 1),
+            t -> {
+              t.aside(
+                  1,
+                  "ann",
+                  Account.class,
+                  () -> {
+                    var old = t.row("ann");
+                    onAnotherThread(() -> t.cache(0, "users").put("ann", t.revoke("ann")));
+                    return old;
+                  });
+              t.shop.settle();
+              t.aside(1, "ann");
+            }),
+        right(
+            "a newcomer that has never read",
+            new Outcome(5, 1, 0),
+            t -> {
+              t.each(3, i -> t.aside(i, "ann"));
+              t.replace(0, _ -> {});
+              t.each(1, _ -> t.cache(0, "users").put("ann", t.revoke("ann")));
+              t.each(3, i -> t.aside(i, "ann"));
+            }),
+        right(
+            "a writer of numbers that has never read",
+            new Outcome(3, 0, 0),
+            t -> {
+              t.each(
+                  3,
+                  i -> {
+                    int stock =
+                        t.read(() ->
+                            t.cache(1, "users").get("tea", () -> t.load("tea").id.length() + i));
+                    assertThat(stock).isEqualTo(3 + i);
+                    t.shop.settle();
+                    t.cache(0, "users").put("tea", 4 + i);
+                  });
+            }),
+        right(
+            "a change between the put and the commit",
+            new Outcome(4, 0, 0),
+            t -> {
+              t.each(2, i -> t.find(i + 1, "ann"));
+              var ann = t.row("ann");
+              t.each(
+                  1,
+                  _ ->
+                      t.inTransaction(
+                          0,
+                          () -> {
+                            t.cache(0, "prices").put("ann", ann);
+                            ann.role = t.revoke("ann").role;
+                          }));
+              t.each(2, i -> t.find(i + 1, "ann"));
+            }),
+        right(
+            "a cache that only the startup has filled by hand",
+            new Outcome(5, 1, 0),
+            t -> {
+              t.each(3, i -> listener(() -> t.aside(i, "ann")));
+              t.each(1, _ -> t.cache(0, "users").put("ann", t.revoke("ann")));
+              t.each(3, i -> t.aside(i, "ann"));
+            }),
+        right(
+            "a scheduled load that overlaps an eviction, and returns the old value once",
+            new Outcome(4, 0, 1),
+            t -> {
+              scheduled(() ->
+                  t.aside(
+                      1,
+                      "ann",
+                      Account.class,
+                      () -> {
+                        var old = t.row("ann");
+                        t.revoke("ann");
+                        onAnotherThread(() -> t.each(1, _ -> t.cache(0, "users").evict("ann")));
+                        return old;
+                      }));
+              t.each(3, i -> t.aside(i, "ann"));
+            }),
+        right(
+            "an object that is put back after its eviction",
+            new Outcome(6, 1, 0),
+            t -> {
+              t.each(3, i -> t.find(i, "ann"));
+              var ann = t.find(1, "ann");
+              t.each(
+                  1,
+                  _ -> {
+                    t.revoke("ann");
+                    t.cache(0, "prices").evict("ann");
+                  });
+              t.each(1, _ -> t.cache(1, "prices").put("ann", ann));
+              t.each(3, i -> t.find(i, "ann"));
+            }),
+        // What changes nothing costs the others nothing.
+        right(
+            "cache-aside",
+            new Outcome(3, 57, 0),
+            t -> {
+              t.each(60, i -> t.aside(i, "ann"));
+            }),
+        right(
+            "an access token for each instance",
+            new Outcome(3, 57, 0),
+            t -> {
+              t.each(60, i -> t.aside(i, "token", String.class, () -> "token " + i));
+            }),
+        right(
+            "Spring Security's put after each read",
+            new Outcome(3, 57, 0),
+            t -> {
+              t.each(60, i -> t.cache(i, "users").put("ann", t.aside(i, "ann")));
+            }),
+        right(
+            "the same with @Cacheable",
+            new Outcome(3, 57, 0),
+            t -> {
+              t.each(60, i -> t.cache(i, "prices").put("ann", t.find(i, "ann")));
+            }),
+        right(
+            "loaded by id, and also stored by name",
+            new Outcome(3, 57, 0),
+            t -> {
+              t.each(
+                  60,
+                  i -> {
+                    Supplier<Account> load =
+                        () -> {
+                          var ann = t.load("ann");
+                          t.cache(i, i % 2 == 0 ? "names" : "prices").put("ann", ann);
+                          return ann;
+                        };
+                    var prices = t.on(i).prices();
+                    t.read(
+                        () -> i % 2 == 0 ? prices.byId("ann", load) : prices.byName("ann", load));
+                  });
+            }),
+        right(
+            "a list that primes its entries",
+            new Outcome(2, 43, 0),
+            t -> {
+              t.each(
+                  60,
+                  i -> {
+                    if (i % 4 == 0) {
+                      warmUp(t, i, 20);
+                    } else {
+                      t.find(i, "user-1");
+                    }
+                  });
+            }),
+        right(
+            "a load that overlaps a put of its value",
+            new Outcome(1, 1, 0),
+            t -> {
+              t.read(() ->
+                  t.on(1)
+                      .prices()
+                      .byId(
+                          "user-1",
+                          () -> {
+                            onAnotherThread(() -> t.each(1, _ -> warmUp(t, 0, 20)));
+                            return t.load("user-1");
+                          }));
+              t.find(1, "user-1");
+            }),
+        right(
+            "a warm-up on another thread",
+            new Outcome(0, 3, 0),
+            t -> {
+              t.each(3, i -> onAnotherThread(() -> warmUp(t, i, 1_000)));
+              t.each(3, i -> t.find(i, "user-1"));
+            }),
+        right(
+            "a scheduled refresh in a transaction",
+            new Outcome(0, 3, 0),
+            t -> {
+              t.each(3, i -> scheduled(() -> t.inTransaction(i, () -> warmUp(t, i, 1_000))));
+              t.each(3, i -> t.find(i, "user-1"));
+            }),
+        right(
+            "@CachePut after a miss",
+            new Outcome(3, 57, 0),
+            t -> {
+              t.each(
+                  60,
+                  i ->
+                      t.read(() ->
+                          Objects.requireNonNullElseGet(
+                              t.cache(i, "filled").get("ann", Account.class),
+                              () -> t.on(i).prices().fill("ann", () -> t.load("ann")))));
+            }),
+        right(
+            "a listener that refreshes values which hold a time",
+            new Outcome(0, 3, 0),
+            t -> {
+              t.each(3, i -> listener(() -> t.cache(i, "prices").put("rate", new Rate(i))));
+              t.each(3, i -> rate(t, i));
+            }),
+        // A cache that is the only store of something keeps it, although nobody has excluded it.
+        right(
+            "a counter",
+            new Outcome(3, 27, 0),
+            t -> {
+              t.each(
+                  30,
+                  i ->
+                      t.cache(i, "users")
+                          .put("ann", t.aside(i, "ann", Integer.class, () -> 0) + 1));
+            }),
+        right(
+            "a bucket that is put back",
+            new Outcome(3, 27, 0),
+            t -> {
+              t.each(
+                  30,
+                  i -> {
+                    var bucket = t.aside(i, "ann", AtomicInteger.class, AtomicInteger::new);
+                    bucket.incrementAndGet();
+                    t.cache(i, "users").put("ann", bucket);
+                  });
+            }),
+        right(
+            "a table that requests fill",
+            new Outcome(0, 3, 0),
+            t -> {
+              t.each(6, i -> t.cache(i, "countries").put("NZ", new Rate(i)));
+              t.each(3, i -> t.table(i, "NZ"));
+            }),
+        right(
+            "a scheduled table",
+            new Outcome(0, 3, 0),
+            t -> {
+              t.each(6, i -> scheduled(() -> t.cache(i, "countries").put("NZ", new Rate(i))));
+              t.each(3, i -> t.table(i, "NZ"));
+            }),
+        right(
+            "a scheduled table that looks before it puts",
+            new Outcome(0, 3, 0),
+            t -> {
+              t.each(
+                  6,
+                  i ->
+                      scheduled(() -> {
+                        if (!new Rate(i).equals(t.cache(i, "countries").get("NZ", Rate.class))) {
+                          t.cache(i, "countries").put("NZ", new Rate(i));
+                        }
+                      }));
+              t.each(3, i -> t.table(i, "NZ"));
+            }),
+        right(
+            "a table that a bean fills with get and put before the start",
+            new Outcome(0, 1, 0),
+            t -> {
+              t.replace(
+                  0,
+                  early ->
+                      listener(() -> {
+                        if (early.cache("countries").get("NZ") == null) {
+                          early.cache("countries").put("NZ", "New Zealand");
+                        }
+                      }));
+              t.table(0, "NZ");
+            }),
+        right(
+            "a table that a listener fills again after a clear",
+            new Outcome(0, 1, 0),
+            t -> {
+              Runnable fill =
+                  () -> listener(() -> t.cache(1, "countries").put("NZ", "New Zealand"));
+              listener(() -> t.cache(1, "countries").get("NZ"));
+              t.each(1, _ -> t.cache(0, "countries").clear());
+              fill.run();
+              t.table(1, "NZ");
+            }),
+        // Limits. Each makes the same calls as a program above that needs the opposite.
+        limit(
+            "a change of what was just missed",
+            "it looks like an access token: evict first",
+            new Outcome(2, 3, 2),
+            t -> {
+              t.each(2, i -> t.aside(i + 1, "ann"));
+              t.cache(0, "users").get("ann");
+              t.each(1, _ -> t.cache(0, "users").put("ann", t.revoke("ann")));
+              t.each(3, i -> t.aside(i, "ann"));
+            }),
+        limit(
+            "a change in place, in a cache without a loader",
+            "it looks like a bucket: evict first",
+            new Outcome(3, 4, 2),
+            t -> {
+              t.each(3, i -> t.aside(i, "ann"));
+              var ann = t.aside(0, "ann");
+              ann.role = t.revoke("ann").role;
+              t.each(1, _ -> t.cache(0, "users").put("ann", ann));
+              t.each(3, i -> t.aside(i, "ann"));
+            }),
+        limit(
+            "a write-through of a number, in a cache without a loader",
+            "it looks like a counter: evict first",
+            new Outcome(3, 1, 0),
+            t -> {
+              t.each(3, i -> t.aside(i, "tea", Integer.class, () -> 7));
+              t.each(1, _ -> t.cache(0, "users").put("tea", 6));
+              assertThat(t.aside(1, "tea", Integer.class, () -> 6)).isEqualTo(7);
+            }),
+        limit(
+            "a counter in a record",
+            "it looks like a write-through: exclude the cache",
+            new Outcome(30, 0, 0),
+            t -> {
+              t.each(
+                  30,
+                  i ->
+                      t.cache(i, "users")
+                          .put(
+                              "ann",
+                              new Rate(
+                                  t.aside(i, "ann", Rate.class, () -> new Rate(0)).time + i + 1)));
+            }),
+        limit(
+            "a scheduled refresh of values that hold a time",
+            "it looks like a claimed row: put into the native cache",
+            new Outcome(2, 1, 0),
+            t -> {
+              t.each(3, i -> scheduled(() -> t.cache(i, "prices").put("rate", new Rate(i))));
+              t.each(3, i -> rate(t, i));
+            }),
+        limit(
+            "a refresh of more than 10,000 keys in one transaction",
+            "it is more than a transaction keeps: put after the commit",
+            new Outcome(2, 1, 0),
+            t -> {
+              t.each(3, i -> scheduled(() -> t.inTransaction(i, () -> warmUp(t, i, 10_001))));
+              t.each(3, i -> t.find(i, "user-1"));
+            }));
+  }
+
+  private static Program right(String name, Outcome outcome, Consumer<CacheTrio> code) {
+    return new Program(name, outcome, code);
+  }
+
+  private static Program limit(String name, String why, Outcome outcome, Consumer<CacheTrio> code) {
+    return new Program("limit: " + name + "; " + why, outcome, code);
+  }
+
+  private static void warmUp(CacheTrio trio, int instance, int size) {
+    var cache = trio.cache(instance, "prices");
+    IntStream.range(0, size).forEach(i -> cache.put("user-" + i, trio.row("user-" + i)));
+  }
+
+  private static void rate(CacheTrio trio, int instance) {
+    trio.read(() ->
+        trio.on(instance).prices().byId("rate", () -> new Rate(trio.shop.loads.incrementAndGet())));
+  }
+
+  static Stream<Arguments> programsInEachKind() {
+    return programs().flatMap(it -> Stream.of(Kind.values()).map(kind -> Arguments.of(it, kind)));
+  }
+
+  @ParameterizedTest(name = "{0}, {1}")
+  @MethodSource("programsInEachKind")
+  void showsItsLoadsHitsAndStaleReads(Program program, Kind kind) {
+    try (var trio = new CacheTrio(kind)) {
+      program.code.accept(trio);
+
+      assertThat(trio.outcome()).as("%s, %s", program, kind).isEqualTo(program.outcome);
+    }
+  }
+}
