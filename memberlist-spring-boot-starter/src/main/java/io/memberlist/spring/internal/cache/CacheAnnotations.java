@@ -3,12 +3,11 @@ package io.memberlist.spring.internal.cache;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
@@ -17,6 +16,7 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
+import org.springframework.cache.interceptor.AbstractFallbackCacheOperationSource;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheOperation;
@@ -49,55 +49,40 @@ final class CacheAnnotations {
   private CacheResolver intercept(CacheResolver resolver) {
     caches.addManagerOf(resolver);
     var proxies = caches.proxies();
+    var direct =
+        resolver.getClass() == SimpleCacheResolver.class
+            ? new SimpleCacheResolver(
+                loadingViews(((SimpleCacheResolver) resolver).getCacheManager(), proxies))
+            : null;
     return context -> {
-      var resolved = resolver.resolveCaches(context);
       var operation = context.getOperation();
+      boolean loads = operation instanceof CacheableOperation;
+      if (loads && direct != null) {
+        return direct.resolveCaches(context);
+      }
+      var resolved = resolver.resolveCaches(context);
       caches.renamed(operation.getCacheNames(), resolved);
-      boolean put = isPut(operation);
-      var all = put || lacksProxy(resolved) ? withProxies(resolved, proxies, put) : resolved;
-      return !put && loadsAndPuts(operation) ? loadingViews(all) : all;
+      boolean put = !loads && isPut(operation);
+      loads |= !put && operation.getClass().getName().startsWith(CACHE_RESULT);
+      var result = new ArrayList<Cache>(resolved.size());
+      for (var cache : resolved) {
+        if (loads) {
+          result.add(proxies.loadingViewOf(null, cache));
+        } else {
+          result.add(put ? caches.replacing(proxies.of(null, cache)) : proxies.of(null, cache));
+        }
+      }
+      return result;
     };
   }
 
-  private static boolean loadsAndPuts(Object operation) {
-    return operation instanceof CacheableOperation cacheable
-        ? !cacheable.isSync()
-        : operation.getClass().getName().startsWith(CACHE_RESULT);
-  }
-
-  /** Allocates as little as it can for the usual single cache, as it runs on every hit. */
-  private static Collection<? extends Cache> loadingViews(Collection<? extends Cache> caches) {
-    if (caches.size() == 1 && caches instanceof List<? extends Cache> list) {
-      var view = LoadingView.of(list.getFirst());
-      return view instanceof LoadingView ? Collections.singletonList(view) : caches;
-    }
-    var views = new ArrayList<Cache>(caches.size());
-    for (var cache : caches) {
-      views.add(LoadingView.of(cache));
-    }
-    return views;
-  }
-
-  /**
-   * Returns whether any cache still needs a proxy. Avoids streams, as it runs on every cache hit.
-   */
-  private boolean lacksProxy(Collection<? extends Cache> resolved) {
-    for (var cache : resolved) {
-      if (caches.needsProxy(cache)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private Collection<Cache> withProxies(
-      Collection<? extends Cache> resolved, CacheProxies proxies, boolean put) {
-    var result = new ArrayList<Cache>(resolved.size());
-    for (var cache : resolved) {
-      var proxy = proxies.of(null, cache);
-      result.add(put ? caches.replacing(proxy) : proxy);
-    }
-    return result;
+  /** Goes past the manager's proxy, which would slow down every hit. */
+  private static CacheManager loadingViews(CacheManager manager, CacheProxies otherwise) {
+    return manager instanceof Intercepted proxy
+            && !AopUtils.isAopProxy(manager)
+            && proxy.memberlistAdvice() instanceof ManagerCalls calls
+        ? new LoadingViews((CacheManager) proxy.getWrappedObject(), calls.proxies())
+        : new LoadingViews(manager, otherwise);
   }
 
   private static boolean isPut(Object operation) {
@@ -122,6 +107,11 @@ final class CacheAnnotations {
     return Boolean.TRUE.equals(ReflectionUtils.invokeMethod(method, operation));
   }
 
+  /** Returns the source that an aspect had before {@link #install}. */
+  static CacheOperationSource original(CacheOperationSource source) {
+    return source instanceof Operations own ? own.source : source;
+  }
+
   /** Intercepts the resolvers of an aspect. Call it once all beans exist. */
   void install(AbstractCacheInvoker aspect, BeanFactory beans) {
     if (aspect instanceof CacheAspectSupport spring) {
@@ -141,7 +131,9 @@ final class CacheAnnotations {
     }
     var named = new ConcurrentHashMap<String, CacheResolver>();
     aspect.setCacheResolver(context -> {
-      var manager = operations.hiddenManagers.get(context.getOperation());
+      var operation = context.getOperation();
+      var manager =
+          operation instanceof CacheableOperation ? null : operations.hiddenManagers.get(operation);
       var resolver =
           manager == null ? usual : named.computeIfAbsent(manager, name -> resolverOf(name, beans));
       return resolver.resolveCaches(context);
@@ -213,7 +205,7 @@ final class CacheAnnotations {
     public <T> T getBean(String name, Class<T> type) {
       var bean = super.getBean(name, type);
       if (type == CacheManager.class) {
-        return type.cast(new LoadingViews((CacheManager) bean, caches.proxies()));
+        return type.cast(loadingViews((CacheManager) bean, caches.proxies()));
       }
       return type == CacheResolver.class ? type.cast(intercept((CacheResolver) bean)) : bean;
     }
@@ -225,7 +217,7 @@ final class CacheAnnotations {
     @Override
     public @Nullable Cache getCache(String name) {
       var cache = manager.getCache(name);
-      return cache == null ? null : LoadingView.of(proxies.of(name, cache));
+      return cache == null ? null : proxies.loadingViewOf(name, cache);
     }
 
     @Override
@@ -240,6 +232,14 @@ final class CacheAnnotations {
    * be intercepted.
    */
   private static final class Operations implements CacheOperationSource {
+
+    private record Known(
+        @Nullable Class<?> type, @Nullable Collection<CacheOperation> operations) {}
+
+    /**
+     * Each method's operations in the first class that has called it, as every hit asks for them.
+     */
+    private final Map<Method, Known> first = new ConcurrentHashMap<>();
 
     private final CacheOperationSource source;
     private final Map<CacheOperation, CacheOperation> copies = new ConcurrentHashMap<>();
@@ -257,23 +257,23 @@ final class CacheAnnotations {
     @Override
     public @Nullable Collection<CacheOperation> getCacheOperations(
         Method method, @Nullable Class<?> type) {
-      var operations = source.getCacheOperations(method, type);
-      return operations == null || !anyNamesManager(operations)
-          ? operations
-          : operations.stream()
-              .map(each ->
-                  namesManager(each) ? copies.computeIfAbsent(each, this::hideManager) : each)
-              .toList();
-    }
-
-    /** Uses a loop instead of a stream, because it runs on every cache hit. */
-    private static boolean anyNamesManager(Collection<CacheOperation> operations) {
-      for (var operation : operations) {
-        if (namesManager(operation)) {
-          return true;
-        }
+      var known = first.get(method);
+      if (known != null && known.type == type) {
+        return known.operations;
       }
-      return false;
+      var operations = source.getCacheOperations(method, type);
+      if (operations != null && operations.stream().anyMatch(Operations::namesManager)) {
+        operations =
+            operations.stream()
+                .map(each ->
+                    namesManager(each) ? copies.computeIfAbsent(each, this::hideManager) : each)
+                .toList();
+      }
+      // Only a source that remembers its answers never changes them.
+      if (known == null && source instanceof AbstractFallbackCacheOperationSource) {
+        first.put(method, new Known(type, operations));
+      }
+      return operations;
     }
 
     private static boolean namesManager(CacheOperation operation) {

@@ -31,6 +31,9 @@ final class CacheCalls implements Proxies.CacheAdvice {
   private final Cache proxy;
   private volatile SharedCache shared;
 
+  /** The same once it is known to have a loader, which saves each hit the question. */
+  private volatile @Nullable SharedCache withLoader;
+
   CacheCalls(SharedCaches caches, String name, Cache cache) {
     this.caches = caches;
     this.name = name;
@@ -72,7 +75,10 @@ final class CacheCalls implements Proxies.CacheAdvice {
   /** Like {@link #shared}, for a call that has a loader. */
   SharedCache sharedWithLoader() {
     var known = shared();
-    caches.reloads().filled(known, Filling.BY_LOADER);
+    if (known != withLoader) {
+      caches.reloads().filled(known, Filling.BY_LOADER);
+      withLoader = known;
+    }
     return known;
   }
 

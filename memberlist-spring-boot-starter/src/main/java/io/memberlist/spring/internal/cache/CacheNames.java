@@ -81,7 +81,8 @@ final class CacheNames {
       var source = beans.getBean(aspect, CacheAspectSupport.class).getCacheOperationSource();
       if (source != null) {
         List.of(beans.getBeanDefinitionNames())
-            .forEach(bean -> addAnnotated(names, source, beans, bean, false));
+            .forEach(
+                bean -> addAnnotated(names, CacheAnnotations.original(source), beans, bean, false));
       }
     }
     return names;

@@ -4,11 +4,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 
 /** Wraps the shared caches of one manager or resolver, and reuses the latest proxy of each name. */
 final class CacheProxies {
 
-  private record Proxied(Cache target, Cache proxy) {}
+  private record Proxied(Cache target, CacheCalls calls) {}
 
   private final SharedCaches caches;
   private final Map<String, Proxied> latest = new ConcurrentHashMap<>();
@@ -23,20 +24,49 @@ final class CacheProxies {
    * @param asked the name for which a manager or resolver has returned it, if there is one
    */
   Cache of(@Nullable String asked, Cache cache) {
+    var calls = callsOf(asked, cache);
+    return calls == null ? cache : calls.proxy();
+  }
+
+  /** Like {@link #of}, for the cache that a manager has for a name. */
+  @Nullable Cache from(CacheManager manager, String asked) {
+    var cache = manager.getCache(asked);
+    return cache == null ? null : of(asked, cache);
+  }
+
+  /** Like {@link #of}, for one call of a {@code @Cacheable} method. */
+  Cache loadingViewOf(@Nullable String asked, Cache cache) {
+    var calls = callsOf(asked, cache);
+    return calls == null ? cache : new LoadingView(calls);
+  }
+
+  private @Nullable CacheCalls callsOf(@Nullable String asked, Cache cache) {
+    var known = knownAs(asked, cache);
+    return known != null ? known : byOwnName(asked, cache);
+  }
+
+  private @Nullable CacheCalls byOwnName(@Nullable String asked, Cache cache) {
     var name = cache.getName();
-    if (asked != null && name != null && !name.equals(asked)) {
-      caches.renamed(asked, name);
-    }
-    var known = name == null ? null : latest.get(name);
-    if (known != null && Decorators.areAlike(known.target, cache)) {
-      return known.proxy;
+    if (name != null && !name.equals(asked)) {
+      if (asked != null) {
+        caches.renamed(asked, name);
+      }
+      var known = knownAs(name, cache);
+      if (known != null) {
+        return known;
+      }
     }
     if (!caches.needsProxy(cache)) {
-      return cache;
+      return CacheCalls.of(cache);
     }
-    var proxy = new CacheCalls(caches, name, cache).proxy();
-    latest.put(name, new Proxied(cache, proxy));
-    return proxy;
+    var calls = new CacheCalls(caches, name, cache);
+    latest.put(name, new Proxied(cache, calls));
+    return calls;
+  }
+
+  private @Nullable CacheCalls knownAs(@Nullable String name, Cache cache) {
+    var known = name == null ? null : latest.get(name);
+    return known != null && Decorators.areAlike(known.target, cache) ? known.calls : null;
   }
 
   void forget(String name) {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  * brings that object back. It has only numbers, so it keeps no key or value alive, and a hit
  * allocates nothing.
  */
+@SuppressWarnings("EnumOrdinal")
 final class LastRead {
 
   enum Kind {
@@ -16,21 +17,23 @@ final class LastRead {
     PUT
   }
 
-  private Kind kind = Kind.NONE;
+  /** An ordinal, because storing a reference costs a barrier of the garbage collector. */
+  private int kind;
+
   private int key;
   private int value;
   private long moment;
 
   /** Notes a call, and the moment before it. */
   void note(Kind kind, Object key, @Nullable Object value, long moment) {
-    this.kind = kind;
+    this.kind = kind.ordinal();
     this.key = key.hashCode();
     this.value = System.identityHashCode(value);
     this.moment = moment;
   }
 
   boolean was(Kind kind, Object key) {
-    return this.kind == kind && this.key == key.hashCode();
+    return this.kind == kind.ordinal() && this.key == key.hashCode();
   }
 
   /** Returns the moment before the call if it was with this very object, and otherwise never. */

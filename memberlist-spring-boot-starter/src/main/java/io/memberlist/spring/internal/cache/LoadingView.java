@@ -22,33 +22,26 @@ final class LoadingView implements Cache {
 
   private long reader;
 
-  private LoadingView(CacheCalls calls) {
+  LoadingView(CacheCalls calls) {
     this.calls = calls;
     shared = calls.sharedWithLoader();
-    readAt = shared.copies().moment();
-  }
-
-  /** Returns a view for one call if the cache is shared, and otherwise the cache. */
-  static Cache of(Cache cache) {
-    var calls = CacheCalls.of(cache);
-    return calls == null ? cache : new LoadingView(calls);
   }
 
   @Override
   public @Nullable ValueWrapper get(Object key) {
-    long before = shared.copies().moment();
+    readAt = shared.copies().moment();
     var found = calls.target().get(key);
     if (found == null) {
       missed(key);
     } else {
-      calls.hit(key, found.get(), before);
+      calls.hit(key, found.get(), readAt);
     }
     return found;
   }
 
   @Override
   public @Nullable CompletableFuture<?> retrieve(Object key) {
-    long before = shared.copies().moment();
+    readAt = shared.copies().moment();
     var found = calls.target().retrieve(key);
     if (found == null) {
       missed(key);
@@ -56,7 +49,7 @@ final class LoadingView implements Cache {
       if (!found.isDone()) {
         shared.learn(key); // A future may yet store its value under this key.
       }
-      calls.mayHaveLoaded(key, found, before);
+      calls.mayHaveLoaded(key, found, readAt);
     }
     return found;
   }
@@ -93,8 +86,9 @@ final class LoadingView implements Cache {
   }
 
   @Override
+  @SuppressWarnings("unchecked")
   public <T> @Nullable T get(Object key, Callable<T> loader) {
-    return calls.proxy().get(key, loader);
+    return (T) calls.get(key, loader);
   }
 
   @Override

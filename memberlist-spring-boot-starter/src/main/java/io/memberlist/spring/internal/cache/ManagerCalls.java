@@ -24,6 +24,10 @@ final class ManagerCalls implements Proxies.Advice {
     this.beanName = beanName;
   }
 
+  CacheProxies proxies() {
+    return proxies;
+  }
+
   @Override
   public @Nullable Object around(Call call) throws Throwable {
     var arguments = call.arguments();

@@ -52,9 +52,9 @@ final class Reloads {
     caches.named(names).forEach(cache -> filled(cache, Filling.BY_LOADER));
   }
 
-  /** Notes how this instance fills a cache. Runs on every hit of {@code @Cacheable}. */
+  /** Notes how this instance fills a cache. */
   void filled(SharedCache cache, Filling filling) {
-    if (cache.copies().here().compareTo(filling) >= 0 || !cache.copies().filledHere(filling)) {
+    if (!cache.copies().filledHere(filling)) {
       return;
     }
     if (isNews(cache)) {
