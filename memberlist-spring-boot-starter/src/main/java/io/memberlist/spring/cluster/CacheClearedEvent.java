@@ -9,10 +9,10 @@ import org.springframework.context.ApplicationEvent;
  * listener can load the cache again. Listeners run one at a time on a thread of their own, so a
  * slow one delays neither evictions nor cluster events.
  *
- * <p>It is also published with {@link Gap.Cause#NOT_OPEN} if a cache that loads missing entries
- * held any when the node started, and with {@link Gap.Cause#DROPPED} if another instance has
- * evicted more keys than it could keep. It is not published for a clear that the application asks
- * for, here or on another instance.
+ * <p>It is also published with {@link Gap.Cause#NOT_OPEN} if a cache with a loader held entries
+ * when the node started, and with {@link Gap.Cause#DROPPED} if another instance has evicted more
+ * keys than it could keep. It is not published for a clear that the application asks for, here or
+ * on another instance.
  *
  * <p>The failure of an instance of <em>another</em> application clears the caches only in two
  * cases. Either that instance has evicted from a cache that both applications share, or this
@@ -23,9 +23,7 @@ import org.springframework.context.ApplicationEvent;
  * since stopped, only the affected cache is cleared. The cause is then {@link
  * Gap.Cause#SENDER_FAILED}.
  *
- * <p>An instance that may have missed evictions clears each cache at most once a second. A clear
- * that another instance sends, as for {@code allEntries = true}, is applied at most five times a
- * second to each cache.
+ * <p>An instance that may have missed evictions clears each cache at most once a second.
  */
 public final class CacheClearedEvent extends ApplicationEvent {
   private static final long serialVersionUID = 1L;

@@ -257,7 +257,11 @@ class ReferencesTest {
     names.add("memberlist.relay.lost");
     names.addAll(Set.of("memberlist.cache.clears", "memberlist.cache.key.clears"));
     names.addAll(Set.of("memberlist.cache.overflows", "memberlist.cache.wait.timeouts"));
-    names.addAll(Set.of("memberlist.cache.misses.forgotten", "memberlist.cache.puts.uncompared", "memberlist.cache.repeats.overtaken"));
+    names.addAll(
+        Set.of(
+            "memberlist.cache.misses.forgotten",
+            "memberlist.cache.puts.uncompared",
+            "memberlist.cache.repeats.overtaken"));
     names.addAll(Set.of("memberlist.job.runs", "memberlist.job.overdue"));
     names.add("memberlist.job.awaiting.join");
     names.addAll(Set.of("memberlist.event.publish", "memberlist.event.listen"));

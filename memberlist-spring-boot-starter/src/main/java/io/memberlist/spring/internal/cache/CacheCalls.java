@@ -236,7 +236,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
     var runners = caches.runners();
     var miss = copies.misses().take(fingerprint(key), runners == Runners.ONE);
     boolean loaded = miss != null && miss.answered();
-    if (loaded && miss.own()) {
+    if (miss != null && loaded && miss.own()) {
       caches
           .reloads()
           .filled(known, runners == Runners.ONE ? Filling.BY_REQUESTS : Filling.BY_COMMON_CODE);

@@ -2,7 +2,6 @@ package io.memberlist.spring.internal.cache;
 
 import io.memberlist.cluster.internal.CodeRun.Runners;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -70,8 +69,8 @@ final class Copies {
   /** This instance's changes, whose excuse is their thread. */
   private final RecentEvictions own = new RecentEvictions(moment, this::countForgotten);
 
-  private final AtomicReference<Filling> here = new AtomicReference<>(Filling.UNKNOWN);
-  private final AtomicReference<Filling> anywhere = new AtomicReference<>(Filling.UNKNOWN);
+  private volatile Filling here = Filling.UNKNOWN;
+  private volatile Filling anywhere = Filling.UNKNOWN;
   private final BooleanSupplier left;
 
   /** {@code left} says whether the node has left the cluster. */
@@ -91,21 +90,23 @@ final class Copies {
   }
 
   Filling here() {
-    return here.get();
+    return here;
   }
 
   Filling anywhere() {
-    return anywhere.get();
+    return anywhere;
   }
 
   /** Notes how this instance fills the cache, and returns whether that is news. */
-  boolean filledHere(Filling filling) {
+  synchronized boolean filledHere(Filling filling) {
     filledElsewhere(filling);
-    return here.getAndAccumulate(filling, Filling::and).compareTo(filling) < 0;
+    var before = here;
+    here = before.and(filling);
+    return here != before;
   }
 
-  void filledElsewhere(Filling filling) {
-    anywhere.accumulateAndGet(filling, Filling::and);
+  synchronized void filledElsewhere(Filling filling) {
+    anywhere = anywhere.and(filling);
   }
 
   /** Returns whether a put that answers no miss is sent, by rules 2 and 3. */

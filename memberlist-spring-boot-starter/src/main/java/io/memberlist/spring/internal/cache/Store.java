@@ -25,7 +25,9 @@ interface Store {
 
   static Store of(Cache cache) {
     var store = Stores.nativeOf(cache);
-    if (Stores.isAny(Stores.CAFFEINE, store)) {
+    if (store == null) {
+      return UNKNOWN;
+    } else if (Stores.isAny(Stores.CAFFEINE, store)) {
       return OfMap.ofCaffeine(store);
     } else if (Stores.isAny(Stores.JCACHE, store)) {
       return OfJCache.of(store);

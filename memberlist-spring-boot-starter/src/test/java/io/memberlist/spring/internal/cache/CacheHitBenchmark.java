@@ -27,7 +27,8 @@ import org.springframework.context.annotation.Configuration;
 
 /**
  * The CPU time of a hit in a shared Caffeine cache, as a multiple of that in the same application
- * without the starter. The two take turns, and the median of the rounds' ratios counts.
+ * without the starter, and that of a put. The two take turns, and the median of the rounds' ratios
+ * counts.
  */
 class CacheHitBenchmark {
 
@@ -94,9 +95,9 @@ class CacheHitBenchmark {
     Link next = this;
   }
 
-  /** Compares with hits, of which about 10,000 take a millisecond. */
+  /** Compares with hits without the starter, of which about 4,000 take a millisecond. */
   @Test
-  void aPutOfAnySizeOrShapeTakesLessThanFiveThousandHits() {
+  void aPutOfAnySizeOrShapeTakesLessThanFourThousandHits() {
     var mesh = Stream.generate(ArrayList<Object>::new).limit(100).toList();
     mesh.forEach(each -> each.addAll(mesh));
     var ring = new Link();
@@ -124,10 +125,11 @@ class CacheHitBenchmark {
       var cache = shared.context().getBean(CacheManager.class).getCache("prices");
       var hits = DoubleStream.generate(() -> nanos(plain.getBean(Prices.class)::plain));
       double hit = hits.limit(WARM_UPS).min().orElseThrow();
+      values.values().forEach(value -> medianNanos(() -> cache.put("sku", value))); // to warm up
       values.forEach((name, value) -> {
         double put = medianNanos(() -> cache.put("sku", value));
         System.out.printf("put of %s: %.1f µs, or %.0f hits%n", name, put / 1000, put / hit);
-        softly.assertThat(put / hit).as(name).isLessThan(5_000);
+        softly.assertThat(put / hit).as(name).isLessThan(4_000);
       });
     }
     softly.assertAll();
