@@ -34,7 +34,7 @@ class HeldEventsTest {
 
     @Override
     public boolean evict(String cache, KeyText key, long spared) {
-      return true;
+      return false;
     }
 
     @Override
@@ -72,9 +72,9 @@ class HeldEventsTest {
     b.node.join(List.of("a", "c"));
     cluster.advance(ofSeconds(30));
 
-    // A cache rests after a clear, so the second one keeps the event waiting.
+    // A cache rests after a search for a key, so the second one keeps the event waiting.
     for (int i = 0; i < 2; i++) {
-      evictions.send(new Eviction("prices", null));
+      evictions.send(new Eviction("prices", new KeyText("text", "tea")));
       cluster.advance(ofMillis(20));
     }
     a.events.publish(note(1));
