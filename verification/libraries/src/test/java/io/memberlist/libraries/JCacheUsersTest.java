@@ -13,6 +13,7 @@ import javax.cache.configuration.MutableConfiguration;
 import org.ehcache.jsr107.EhcacheCachingProvider;
 import org.hibernate.annotations.CacheConcurrencyStrategy;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.ObjectProvider;
@@ -67,6 +68,17 @@ class JCacheUsersTest {
     }
   }
 
+  @Lazy
+  static class KeepsCacheLater extends KeepsAnnotatedCache {
+    KeepsCacheLater(CacheManager stores) {
+      super(stores);
+    }
+  }
+
+  static class KeepsAnotherManager {
+    final CacheManager own = new EhcacheCachingProvider().getCacheManager();
+  }
+
   static class PassesManagerOn {
     @Bean
     Runnable settings(CacheManager stores) {
@@ -119,11 +131,21 @@ class JCacheUsersTest {
         .hasMessageContainingAll(bean, "the caches [" + cache + "]", "cache-eviction.exclude");
   }
 
+  @Test
+  void aBeanThatIsCreatedLaterIsRefusedThenForTheCacheThatItKeeps() {
+    try (var application = start("KeepsCacheLater", "caches=")) {
+      assertThatThrownBy(() -> application.context().getBean(KeepsCacheLater.class))
+          .hasMessageContaining("the caches [prices]");
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({
     "KeepsManager, exclude=accounts",
     "KeepsManager, caches=prices",
     "KeepsAnnotatedCache, exclude=prices",
+    "KeepsCacheLater, exclude=prices",
+    "KeepsAnotherManager, caches=",
     "PassesManagerOn, caches=",
     "GivesManagerToHibernate, caches="
   })

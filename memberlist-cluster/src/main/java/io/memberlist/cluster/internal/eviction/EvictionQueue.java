@@ -38,12 +38,15 @@ final class EvictionQueue {
       due.applied.add(applied);
       return;
     }
-    clearIfDue();
-    if (key == null) {
-      due = new Clear(eviction.cache(), new ArrayList<>(List.of(applied)));
-      channel.execute(this::clearIfDue);
-    } else {
-      evict(eviction, key, applied);
+    try {
+      clearIfDue();
+    } finally {
+      if (key == null) {
+        due = new Clear(eviction.cache(), new ArrayList<>(List.of(applied)));
+        channel.execute(this::clearIfDue);
+      } else {
+        evict(eviction, key, applied);
+      }
     }
   }
 

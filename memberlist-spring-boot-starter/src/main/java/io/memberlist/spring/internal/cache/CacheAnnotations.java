@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.PropertyAccessorFactory;
@@ -124,10 +125,22 @@ final class CacheAnnotations {
   private void installInSpring(CacheAspectSupport aspect, BeanFactory beans) {
     // This makes the aspect look up its resolver, unless it has one.
     aspect.afterSingletonsInstantiated();
-    var usual = intercept(Objects.requireNonNull(aspect.getCacheResolver()));
+    var original = Objects.requireNonNull(aspect.getCacheResolver());
+    var usual = intercept(original);
     var operations = new Operations(Objects.requireNonNull(aspect.getCacheOperationSource()));
     if (beans instanceof ConfigurableListableBeanFactory all) {
-      caches.reloads().annotated(CacheNames.loaded(operations.source, all));
+      caches.reloads().annotated(CacheNames.loaded(operations.source, all, _ -> true));
+      if (original instanceof SimpleCacheResolver simple && caches.sharesAllLocal()) {
+        Predicate<CacheOperation> usesIt =
+            it -> it.getCacheManager().isEmpty() && it.getCacheResolver().isEmpty();
+        caches
+            .unknownKinds()
+            .probe(
+                simple.getCacheManager(),
+                () ->
+                    CacheNames.loaded(operations.source, all, usesIt).stream()
+                        .filter(caches::selects));
+      }
     }
     var named = new ConcurrentHashMap<String, CacheResolver>();
     aspect.setCacheResolver(context -> {
@@ -216,8 +229,7 @@ final class CacheAnnotations {
 
     @Override
     public @Nullable Cache getCache(String name) {
-      var cache = manager.getCache(name);
-      return cache == null ? null : proxies.loadingViewOf(name, cache);
+      return proxies.from(manager, name, true);
     }
 
     @Override

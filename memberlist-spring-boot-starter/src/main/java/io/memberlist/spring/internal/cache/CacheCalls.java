@@ -41,7 +41,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
     store = Decorators.unwrap(cache);
     shared = caches.share(name, store);
     storeLoads = Store.of(store).loads();
-    layer = System.identityHashCode(Store.of(store).isLocal() ? store : store.getClass());
+    layer = System.identityHashCode(Stores.isLocal(store) ? store : store.getClass());
     proxy = Proxies.ofCache(target, this);
   }
 
@@ -198,8 +198,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
   }
 
   private boolean isKnownToHave(Object key) {
-    var entries = Store.of(store);
-    return entries.isLocal() && entries.contains(key);
+    return Stores.isLocal(store) && Store.of(store).contains(key);
   }
 
   /** Other stores than maps and Caffeine may report a miss only when the future completes. */
@@ -272,7 +271,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
   @SuppressWarnings("ReferenceEquality") // An entity may equal its old version.
   private boolean mayBeState(Object key, @Nullable Object value, LastRead read) {
     boolean wasHeld = read.was(Kind.HIT, key) || read.was(Kind.PUT, key);
-    if (Store.of(store).isLocal() ? !isKnownToHave(key) : !wasHeld) {
+    if (Stores.isLocal(store) ? !isKnownToHave(key) : !wasHeld) {
       return false;
     } else if (value instanceof Integer || value instanceof Long) {
       return true;

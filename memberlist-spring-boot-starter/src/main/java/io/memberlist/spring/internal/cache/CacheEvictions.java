@@ -93,6 +93,7 @@ public final class CacheEvictions
   private @Nullable BeanFactory beans;
   private volatile @Nullable ClearNotices notices;
   private volatile @Nullable EvictionChannel channel;
+  private volatile @Nullable JCacheUsers jcacheUsers;
   private boolean hasDroppedEarlyEntries;
 
   /** The counters of cluster events, which evictions share once the publisher is known. */
@@ -188,6 +189,10 @@ public final class CacheEvictions
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String beanName) {
+    var users = jcacheUsers;
+    if (users != null) {
+      users.check(beanName, bean);
+    }
     repeats.watch(bean);
     TransactionManagers.watchBlocking(bean);
     TransactionManagers.watchNesting(bean);
@@ -244,7 +249,7 @@ public final class CacheEvictions
     if (beans instanceof ConfigurableListableBeanFactory all) {
       managers.get().forEach(cacheBeans::requireProxy);
       if (!Stores.JCACHE.isEmpty()) {
-        JCacheUsers.refuse(caches, all);
+        jcacheUsers = new JCacheUsers(caches, all);
       }
       CommitRepeats.requireManager(all);
       CacheNames.check(caches, all);

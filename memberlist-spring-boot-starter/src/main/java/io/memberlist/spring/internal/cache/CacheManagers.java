@@ -56,6 +56,10 @@ final class CacheManagers {
     ofSharedStores.add(unwrap(manager));
   }
 
+  boolean isOfSharedStore(CacheManager manager) {
+    return ofSharedStores.contains(unwrap(manager));
+  }
+
   private static CacheManager unwrap(CacheManager manager) {
     return manager instanceof Intercepted proxy ? (CacheManager) proxy.getWrappedObject() : manager;
   }
@@ -117,14 +121,13 @@ final class CacheManagers {
     return !ofSharedStores.isEmpty()
         && cachesNamed(cache.getName(), ofSharedStores).stream()
             .anyMatch(each ->
-                each == cache
-                    || (each.getClass() == cache.getClass() && !Store.of(each).isLocal()));
+                each == cache || (each.getClass() == cache.getClass() && !Stores.isLocal(each)));
   }
 
   /**
    * Returns whether the given unwrapped cache is known to keep its entries in this instance only.
    */
   boolean isLocal(Cache cache) {
-    return Store.of(cache).isLocal() && !isSharedStore(cache);
+    return Stores.isLocal(cache) && !isSharedStore(cache);
   }
 }

@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.core.annotation.AnnotationUtils;
@@ -81,21 +83,25 @@ final class CacheNames {
       var source = beans.getBean(aspect, CacheAspectSupport.class).getCacheOperationSource();
       if (source != null) {
         List.of(beans.getBeanDefinitionNames())
-            .forEach(
-                bean -> addAnnotated(names, CacheAnnotations.original(source), beans, bean, false));
+            .forEach(bean ->
+                addAnnotated(
+                    names, CacheAnnotations.original(source), beans, bean, false, _ -> true));
       }
     }
     return names;
   }
 
   /** Returns the names in {@code @Cacheable} and {@code @CacheResult}. */
-  static Set<String> loaded(CacheOperationSource source, ConfigurableListableBeanFactory beans) {
+  static Set<String> loaded(
+      CacheOperationSource source,
+      ConfigurableListableBeanFactory beans,
+      Predicate<CacheOperation> counts) {
     var names = new TreeSet<String>();
     for (var name : beans.getBeanDefinitionNames()) {
       // Skip the many beans without a proxy, whose annotations have no effect.
       var bean = beans.getSingleton(name);
       if (bean == null || AopUtils.isAopProxy(bean)) {
-        addAnnotated(names, source, beans, name, true);
+        addAnnotated(names, source, beans, name, true, counts);
       }
     }
     return names;
@@ -147,7 +153,8 @@ final class CacheNames {
       CacheOperationSource source,
       ConfigurableListableBeanFactory beans,
       String bean,
-      boolean onlyLoaded) {
+      boolean onlyLoaded,
+      Predicate<CacheOperation> counts) {
     try {
       var type = AutoProxyUtils.determineTargetClass(beans, bean);
       if (type == null || !source.isCandidateClass(type)) {
@@ -159,6 +166,7 @@ final class CacheNames {
         var operations = source.getCacheOperations(method, type);
         if (operations != null) {
           operations.stream()
+              .filter(counts)
               .filter(operation -> !onlyLoaded || operation instanceof CacheableOperation)
               .forEach(operation -> names.addAll(operation.getCacheNames()));
         }

@@ -28,16 +28,27 @@ final class CacheProxies {
     return calls == null ? cache : calls.proxy();
   }
 
-  /** Like {@link #of}, for the cache that a manager has for a name. */
-  @Nullable Cache from(CacheManager manager, String asked) {
-    var cache = manager.getCache(asked);
-    return cache == null ? null : of(asked, cache);
-  }
-
   /** Like {@link #of}, for one call of a {@code @Cacheable} method. */
   Cache loadingViewOf(@Nullable String asked, Cache cache) {
     var calls = callsOf(asked, cache);
     return calls == null ? cache : new LoadingView(calls);
+  }
+
+  /**
+   * Asks a manager for a cache, and returns its proxy or loading view. The cache may be refused
+   * under another name, or by a manager behind this one, although a property covers it here.
+   */
+  @Nullable Cache from(CacheManager manager, String asked, boolean loads) {
+    try {
+      var cache = manager.getCache(asked);
+      return cache == null ? null : loads ? loadingViewOf(asked, cache) : of(asked, cache);
+    } catch (UnknownKinds.RefusedException e) {
+      if (caches.excluded().contains(asked) || caches.managers().isOfSharedStore(manager)) {
+        caches.unknownKinds().accept(e);
+        return from(manager, asked, loads);
+      }
+      throw e;
+    }
   }
 
   private @Nullable CacheCalls callsOf(@Nullable String asked, Cache cache) {

@@ -5,8 +5,11 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,36 +34,47 @@ import org.springframework.util.ReflectionUtils;
  */
 final class JCacheUsers {
 
-  private final Set<String> shared = new TreeSet<>();
+  private final Map<String, javax.cache.CacheManager> managersOfShared = new TreeMap<>();
   private final Set<String> withoutOtherUser = new TreeSet<>();
+  private final ConfigurableListableBeanFactory beans;
 
-  private JCacheUsers() {}
-
-  static void refuse(SharedCaches caches, ConfigurableListableBeanFactory beans) {
-    var users = new JCacheUsers();
+  /** Checks all beans, of which the singletons must exist. */
+  JCacheUsers(SharedCaches caches, ConfigurableListableBeanFactory beans) {
+    this.beans = beans;
     for (var cache : caches.named(caches.names())) {
-      if (cache.instances().stream().anyMatch(it -> Store.of(it) instanceof Store.OfJCache)) {
-        users.shared.add(cache.name());
+      for (var each : cache.instances()) {
+        if (Store.of(each) instanceof Store.OfJCache(var store)) {
+          managersOfShared.put(cache.name(), store.getCacheManager());
+        }
       }
     }
-    if (!users.shared.isEmpty()) {
-      users.withoutOtherUser.addAll(users.shared);
-      users.withoutOtherUser.removeAll(CacheNames.annotated(beans));
-      users.withoutOtherUser.removeAll(SecondLevel.regions(beans));
+    if (!managersOfShared.isEmpty()) {
+      withoutOtherUser.addAll(managersOfShared.keySet());
+      withoutOtherUser.removeAll(CacheNames.annotated(beans));
+      withoutOtherUser.removeAll(SecondLevel.regions(beans));
       for (var name : beans.getBeanDefinitionNames()) {
-        users.check(name, beans);
+        check(name, beans.containsSingleton(name) ? beans.getSingleton(name) : null);
       }
     }
   }
 
-  private void check(String name, ConfigurableListableBeanFactory beans) {
-    var proxy = beans.containsSingleton(name) ? beans.getSingleton(name) : null;
-    var bean =
-        proxy == null
-            ? null
-            : Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(proxy), proxy);
-    for (var field : fieldsOf(bean, name, beans)) {
-      var used = usedThrough(field, bean);
+  /**
+   * Checks a bean. If it is created later, only a manager is certain now, so check it again then.
+   */
+  void check(String name, @Nullable Object proxy) {
+    if (managersOfShared.isEmpty()) {
+      return;
+    }
+    var target = proxy == null ? null : AopProxyUtils.getSingletonTarget(proxy);
+    var bean = target != null ? target : proxy;
+    for (var field : fieldsOf(bean, name)) {
+      var value =
+          bean != null && field.trySetAccessible() ? ReflectionUtils.getField(field, bean) : null;
+      var used =
+          !(value instanceof javax.cache.CacheManager)
+                  && mentions(ResolvableType.forField(field), javax.cache.CacheManager.class, 2)
+              ? withoutOtherUser
+              : usedThrough(value);
       if (!used.isEmpty()) {
         throw new IllegalStateException(
             ("The bean '%s' keeps %s, through which it can change the caches %s without an eviction"
@@ -72,8 +86,7 @@ final class JCacheUsers {
   }
 
   /** Lambdas and Spring's own types only pass on what they keep. */
-  private static Collection<Field> fieldsOf(
-      @Nullable Object bean, String name, ConfigurableListableBeanFactory beans) {
+  private Collection<Field> fieldsOf(@Nullable Object bean, String name) {
     var fields = new ArrayList<Field>();
     try {
       var type = bean != null ? bean.getClass() : BeanClasses.of(beans, name);
@@ -84,7 +97,8 @@ final class JCacheUsers {
             field ->
                 !field.isSynthetic()
                     && !field.getDeclaringClass().getName().startsWith("org.springframework.")
-                    && isOfJCache(ResolvableType.forField(field), 2));
+                    && Stream.of(javax.cache.Cache.class, javax.cache.CacheManager.class)
+                        .anyMatch(it -> mentions(ResolvableType.forField(field), it, 2)));
       }
     } catch (RuntimeException | LinkageError _) {
       // The class names one that is absent, as configurations of optional features do.
@@ -105,21 +119,26 @@ final class JCacheUsers {
   }
 
   /** Also looks at type arguments, as of a provider or a map. */
-  private static boolean isOfJCache(ResolvableType type, int depth) {
-    return javax.cache.Cache.class.isAssignableFrom(type.toClass())
-        || javax.cache.CacheManager.class.isAssignableFrom(type.toClass())
+  private static boolean mentions(ResolvableType type, Class<?> role, int depth) {
+    return role.isAssignableFrom(type.toClass())
         || (depth > 0
-            && Arrays.stream(type.getGenerics()).anyMatch(it -> isOfJCache(it, depth - 1)));
+            && Arrays.stream(type.getGenerics()).anyMatch(it -> mentions(it, role, depth - 1)));
   }
 
-  private Collection<String> usedThrough(Field field, @Nullable Object bean) {
-    var value =
-        bean != null && field.trySetAccessible() ? ReflectionUtils.getField(field, bean) : null;
+  private List<String> usedThrough(@Nullable Object value) {
     return switch (value) {
-      case javax.cache.Cache<?, ?> cache ->
-          shared.stream().filter(cache.getName()::equals).toList();
-      case javax.cache.CacheManager manager when !JCaches.isLocal(manager, null) -> Set.of();
-      case null, default -> withoutOtherUser;
+      case javax.cache.Cache<?, ?> cache when isOf(cache.getCacheManager(), cache.getName()) ->
+          List.of(cache.getName());
+      case javax.cache.CacheManager manager ->
+          withoutOtherUser.stream().filter(name -> isOf(manager, name)).toList();
+      case Map<?, ?> map -> usedThrough(map.values());
+      case Collection<?> all -> all.stream().flatMap(it -> usedThrough(it).stream()).toList();
+      case null, default -> List.of();
     };
+  }
+
+  private boolean isOf(javax.cache.CacheManager manager, String cache) {
+    return managersOfShared.containsKey(cache)
+        && Objects.equals(manager, managersOfShared.get(cache));
   }
 }

@@ -39,9 +39,14 @@ final class ManagerCalls implements Proxies.Advice {
         && arguments[0] instanceof String name) {
       return remove(call, name);
     }
+    var asked = arguments.length == 1 && arguments[0] instanceof String name ? name : null;
+    if (asked != null
+        && call.name().equals("getCache")
+        && call.method().getReturnType() == Cache.class) {
+      return proxies.from((CacheManager) call.target(), asked, false);
+    }
     var result = call.proceed();
     if (result instanceof Cache cache) {
-      var asked = arguments.length == 1 && arguments[0] instanceof String name ? name : null;
       var proxy = proxies.of(asked, cache);
       if (!call.method().getReturnType().isInstance(proxy)) {
         throw new IllegalStateException(

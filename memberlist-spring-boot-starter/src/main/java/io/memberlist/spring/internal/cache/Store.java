@@ -39,7 +39,7 @@ interface Store {
     return Stores.isAny(Stores.EHCACHE, store) ? OfEhcache.of(store) : UNKNOWN;
   }
 
-  /** Returns whether the entries are known to be in this process. */
+  /** Returns whether this store's entries are known to be in this process. */
   default boolean isLocal() {
     return false;
   }

@@ -21,6 +21,9 @@ final class Stores {
   static final List<Class<?>> JCACHE = present("javax.cache.Cache");
   static final List<Class<?>> EHCACHE = present("org.ehcache.Cache");
 
+  private static final List<Class<?>> CAFFEINE_CACHES =
+      present("org.springframework.cache.caffeine.CaffeineCache");
+
   private static final List<Class<?>> JCACHE_CACHES =
       present("org.springframework.cache.jcache.JCacheCache");
 
@@ -71,6 +74,16 @@ final class Stores {
     return loader == null || loader == ClassLoader.getPlatformClassLoader();
   }
 
+  /**
+   * Returns whether a cache is known to be local. One of an unknown class does not count, even with
+   * a local native store, because it may change the keys or also keep entries elsewhere.
+   */
+  static boolean isLocal(Cache cache) {
+    return isAny(CAFFEINE_CACHES, cache)
+        || (cache instanceof ConcurrentMapCache && !isShared(cache))
+        || (isAny(JCACHE_CACHES, cache) && Store.of(cache).isLocal());
+  }
+
   static boolean isShared(Cache cache) {
     return isAny(SHARED, cache)
         || isAny(SHARED, cache instanceof ConcurrentMapCache map ? map.getNativeCache() : null)
@@ -88,8 +101,8 @@ final class Stores {
     try {
       var store = cache.getNativeCache();
       return store instanceof Cache inner && inner != cache ? nativeOf(inner) : store;
-    } catch (UnsupportedOperationException _) {
-      return cache;
+    } catch (RuntimeException _) {
+      return cache; // It shows none, or only to a thread that has a tenant.
     }
   }
 

@@ -7,6 +7,8 @@ import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
 import static org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME;
 
 import io.memberlist.cluster.internal.eviction.Eviction;
@@ -310,27 +312,58 @@ class WhichCachesTest {
 
   interface Decorator extends Cache {}
 
-  static Stream<Function<Cache, Object>> localStores() {
-    return Stream.of(Cache::getNativeCache, inner -> inner);
-  }
-
-  @ParameterizedTest
-  @MethodSource("localStores")
-  void aCacheOfAnyClassIsSharedIfItsStoreIsLocal(Function<Cache, Object> store) {
+  @Test
+  void aDecoratorThatIsCreatedOnDemandStopsTheStartupIfAnAnnotationNamesIt() {
     runner
         .withPropertyValues(ENABLED)
-        .withBean(CacheManager.class, () -> decorating(store, "early"))
+        .withUserConfiguration(Caching.class, Prices.class)
+        .withBean(CacheManager.class, () -> decorating(Cache::getNativeCache))
+        .run(it -> assertThat(it).getFailure().hasMessageContaining("[prices] are local"));
+  }
+
+  @EnableCaching
+  static class Caching {}
+
+  /** It may need a tenant, or have a second level that all instances use. */
+  @Test
+  void aDecoratorAroundASharedCacheGetsNoEvictionsItself() {
+    var inner = new ConcurrentMapCacheManager("prices");
+    var decorator = mock(Decorator.class, delegatesTo(inner.getCache("prices")));
+    var outer = new SimpleCacheManager();
+    outer.setCaches(List.of(decorator));
+    runner
+        .withPropertyValues(ENABLED)
+        .withBean("inner", CacheManager.class, () -> inner)
+        .withBean("outer", CacheManager.class, () -> outer, bean -> bean.setPrimary(true))
         .run(context -> {
-          for (var name : List.of("early", "later")) {
-            cache(context, name).put("tea", 1);
-            Evictions.receive(context, Evictions.ofText(name, "tea"));
-            assertThat(cache(context, name).get("tea")).as(name).isNull();
-          }
+          cache(context, "prices").put("tea", 1);
+
+          Evictions.clearAll(context);
+
+          assertThat(cache(context, "prices").get("tea")).isNull();
+          verify(decorator, never()).clear();
         });
   }
 
-  static Stream<Function<Cache, Object>> unknownStores() {
+  @ParameterizedTest
+  @ValueSource(strings = {"exclude=prices", "shared-store-managers=outer"})
+  void aRemedyAlsoHoldsForARenamedCacheOfAManagerBehind(String remedy) {
+    runner
+        .withPropertyValues(ENABLED, "memberlist.cache-eviction." + remedy)
+        .withBean("inner", CacheManager.class, () -> decorating(_ -> "a remote store"))
+        .withInitializer(it ->
+            ((GenericApplicationContext) it)
+                .registerBean(
+                    "outer",
+                    CacheManager.class,
+                    () -> new Versioned(it.getBean("inner", CacheManager.class)),
+                    bean -> bean.setPrimary(true)))
+        .run(it -> assertThat(cache(it, "prices").getName()).isEqualTo("prices@v7"));
+  }
+
+  static Stream<Function<Cache, Object>> stores() {
     return Stream.of(
+        Cache::getNativeCache,
         _ -> "a store of an unknown library",
         _ -> null,
         _ -> {
@@ -339,8 +372,8 @@ class WhichCachesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("unknownStores")
-  void anUnknownStoreIsRefusedUntilItIsDeclared(Function<Cache, Object> store) {
+  @MethodSource("stores")
+  void aCacheOfAnUnknownClassIsRefusedUntilItIsDeclared(Function<Cache, Object> store) {
     var enabled = runner.withPropertyValues(ENABLED);
     var early = enabled.withBean("unknown", CacheManager.class, () -> decorating(store, "own"));
 
