@@ -12,6 +12,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -101,6 +102,7 @@ final class Digest {
   private final Map<Object, Integer> numbers = new IdentityHashMap<>();
   private final List<@Nullable Object> parts = new ArrayList<>();
   private ByteBuffer out = ByteBuffer.allocate(256);
+  private int ranked;
 
   private Digest() {}
 
@@ -256,20 +258,22 @@ final class Digest {
     require(parts.size() == before + size);
   }
 
-  private static <T> Collection<T> sorted(Set<T> set, Function<T, @Nullable Object> key) {
+  private <T> Collection<T> sorted(Set<T> set, Function<T, @Nullable Object> key) {
     if (set.spliterator().hasCharacteristics(Spliterator.ORDERED)) {
       return set;
     }
-    record Ranked<T>(int rank, T element) {}
-    var ranked = new ArrayList<Ranked<T>>();
-    set.forEach(
-        each -> ranked.add(new Ranked<>(rank(LazyReferences.unwrap(key.apply(each)), 2), each)));
-    ranked.sort(Comparator.comparingInt(Ranked::rank));
-    return ranked.stream().map(Ranked::element).toList();
+    var elements = new ArrayList<>(set);
+    var ranksAndIndexes = new long[elements.size()];
+    Arrays.setAll(
+        ranksAndIndexes,
+        i -> (long) rank(LazyReferences.unwrap(key.apply(elements.get(i))), 2) << 32 | i);
+    Arrays.sort(ranksAndIndexes);
+    return Arrays.stream(ranksAndIndexes).mapToObj(each -> elements.get((int) each)).toList();
   }
 
   /** Returns a number for sorting that does not depend on the JVM, from the nearest fields. */
-  private static int rank(@Nullable Object part, int depth) {
+  private int rank(@Nullable Object part, int depth) {
+    require(++ranked <= 2 * MOST_PARTS);
     if (part instanceof Enum<?> constant) {
       return constant.name().hashCode();
     } else if (part instanceof Comparable && Stores.isOfJdk(part.getClass())) {
