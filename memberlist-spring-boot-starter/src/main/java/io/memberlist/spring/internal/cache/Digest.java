@@ -47,7 +47,10 @@ final class Digest {
   /** A value without a digest. */
   static final Object UNREADABLE = new Object();
 
-  /** The most objects and collections. Texts, numbers and dates are none. */
+  /**
+   * The most objects and collections, which texts, numbers and dates are not. Also the most to
+   * sort.
+   */
   private static final int MOST_OBJECTS = 2_000;
 
   private static final int MOST_PARTS = 10_000;
@@ -262,6 +265,7 @@ final class Digest {
     if (set.spliterator().hasCharacteristics(Spliterator.ORDERED)) {
       return set;
     }
+    require(set.size() <= MOST_OBJECTS);
     var elements = new ArrayList<>(set);
     var ranksAndIndexes = new long[elements.size()];
     Arrays.setAll(
@@ -273,7 +277,7 @@ final class Digest {
 
   /** Returns a number for sorting that does not depend on the JVM, from the nearest fields. */
   private int rank(@Nullable Object part, int depth) {
-    require(++ranked <= 2 * MOST_PARTS);
+    require(++ranked <= MOST_PARTS);
     if (part instanceof Enum<?> constant) {
       return constant.name().hashCode();
     } else if (part instanceof Comparable && Stores.isOfJdk(part.getClass())) {

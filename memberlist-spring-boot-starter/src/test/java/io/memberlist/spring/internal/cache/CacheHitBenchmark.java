@@ -116,7 +116,7 @@ class CacheHitBenchmark {
     values.put(
         "a map of 1,500 records", prices(1_500).stream().collect(toMap(Price::sku, it -> it)));
     values.put(
-        "8 MB in a map", prices(4_000).stream().collect(toMap(it -> it, _ -> new byte[2_000])));
+        "8 MB in a map", prices(2_000).stream().collect(toMap(it -> it, _ -> new byte[4_000])));
     values.put("100 objects that all know each other", mesh);
     values.put("a ring of 500,000 objects", ring);
     var softly = new SoftAssertions();
