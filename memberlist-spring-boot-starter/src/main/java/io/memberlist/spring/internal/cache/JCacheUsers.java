@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -36,6 +37,7 @@ final class JCacheUsers {
 
   private final Map<String, javax.cache.CacheManager> managersOfShared = new TreeMap<>();
   private final Set<String> withoutOtherUser = new TreeSet<>();
+  private final Map<Class<?>, Collection<Field>> fields = new ConcurrentHashMap<>();
   private final ConfigurableListableBeanFactory beans;
 
   /** Checks all beans, of which the singletons must exist. */
@@ -85,23 +87,27 @@ final class JCacheUsers {
     }
   }
 
-  /** Lambdas and Spring's own types only pass on what they keep. */
   private Collection<Field> fieldsOf(@Nullable Object bean, String name) {
-    var fields = new ArrayList<Field>();
     try {
       var type = bean != null ? bean.getClass() : BeanClasses.of(beans, name);
-      if (type != null && !type.isHidden() && !isAdapter(type)) {
-        ReflectionUtils.doWithFields(
-            type,
-            fields::add,
-            field ->
-                !field.isSynthetic()
-                    && !field.getDeclaringClass().getName().startsWith("org.springframework.")
-                    && Stream.of(javax.cache.Cache.class, javax.cache.CacheManager.class)
-                        .anyMatch(it -> mentions(ResolvableType.forField(field), it, 2)));
-      }
+      return type == null ? List.of() : fields.computeIfAbsent(type, JCacheUsers::fieldsOf);
     } catch (RuntimeException | LinkageError _) {
-      // The class names one that is absent, as configurations of optional features do.
+      return List.of(); // The class names one that is absent, as optional configurations do.
+    }
+  }
+
+  /** Lambdas and Spring's own types only pass on what they keep. */
+  private static Collection<Field> fieldsOf(Class<?> type) {
+    var fields = new ArrayList<Field>();
+    if (!type.isHidden() && !isAdapter(type)) {
+      ReflectionUtils.doWithFields(
+          type,
+          fields::add,
+          field ->
+              !field.isSynthetic()
+                  && !field.getDeclaringClass().getName().startsWith("org.springframework.")
+                  && Stream.of(javax.cache.Cache.class, javax.cache.CacheManager.class)
+                      .anyMatch(it -> mentions(ResolvableType.forField(field), it, 2)));
     }
     return fields;
   }
