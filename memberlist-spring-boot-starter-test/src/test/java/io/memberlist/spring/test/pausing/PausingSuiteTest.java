@@ -166,15 +166,17 @@ class PausingSuiteTest {
       assertThat(other.bean(Listeners.class).prices).containsExactly(new Price(2));
     }
 
-    /** Two clears in quick succession make the second wait, and with it that instance's event. */
+    record Unseen(int id) {}
+
+    /** A key of an unseen class is searched for. A second search waits, and with it the event. */
     @Test
     void anEventThatWaitsForAnEvictionDelaysNoOtherSender() {
       var other = cluster.startInstance();
       caches.getCache("stock").put("tea", 1);
       var stock = other.bean(CacheManager.class).getCache("stock");
-      stock.clear();
+      stock.evict(new Unseen(1));
       cluster.advance(ofMillis(30));
-      stock.clear();
+      stock.evict(new Unseen(2));
       other.bean(ClusterEventPublisher.class).publish(new Price(3));
       cluster.advance(ofMillis(20));
 
