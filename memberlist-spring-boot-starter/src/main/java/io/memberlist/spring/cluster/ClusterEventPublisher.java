@@ -23,8 +23,8 @@ public interface ClusterEventPublisher {
    * @throws IllegalArgumentException if the type lacks that annotation, no codec supports it, or
    *     the event is too large
    * @throws IllegalStateException if the node has been stopped, or has yet to be started manually;
-   *     or if the application has reactive transactions, and the caller is a Reactor pipeline or a
-   *     coroutine that has not begun a blocking transaction
+   *     or if the application has spring-r2dbc or a bean for reactive transactions, and the caller
+   *     is a Reactor pipeline or a coroutine that has not begun a blocking transaction
    */
   String publish(Object event);
 

@@ -98,7 +98,7 @@ public final class ClusterEventTypes {
     var other = byName.putIfAbsent(name, type);
     if (other != null && other != type) {
       throw new IllegalStateException(
-          "cluster event '%s' is declared twice: by %s and by %s"
+          "cluster event '%s' is declared twice: by %s and by %s. Give each its own name, or use only one of them"
               .formatted(name, other.getName(), type.getName()));
     }
   }
@@ -112,6 +112,17 @@ public final class ClusterEventTypes {
   void published(Class<?> type) {
     if (search != null && search.allows(type)) {
       add(type);
+    }
+  }
+
+  /**
+   * Throws if listeners accept two types with one name, because only one of them would be read. A
+   * fixed set of types has been checked when it was made.
+   */
+  void refuseNamesakes(HeardTypes listeners) {
+    if (search != null) {
+      var unused =
+          new ClusterEventTypes(listeners.types().stream().filter(search::allows).toList());
     }
   }
 

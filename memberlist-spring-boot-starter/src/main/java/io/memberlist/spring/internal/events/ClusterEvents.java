@@ -135,14 +135,20 @@ public final class ClusterEvents
     }
   }
 
-  /** Opens the channel once the listeners exist, which is before the node starts. */
+  /** Checks the listeners and opens the channel, before the node starts. */
   @Override
   public void afterSingletonsInstantiated() {
     starting.set(null);
-    connection.tryOpen();
-    if (Transactions.PRESENT && publisher instanceof AbstractApplicationContext context) {
-      TransactionalListeners.check(context, types);
+    if (publisher instanceof AbstractApplicationContext context) {
+      var heard = new HeardTypes(context);
+      if (Transactions.PRESENT) {
+        TransactionalListeners.check(context, heard, types);
+      }
+      if (heard.types().size() > 1) {
+        types.get().refuseNamesakes(heard);
+      }
     }
+    connection.openAtStartup(() -> types.get().known().findAny().isPresent());
   }
 
   private NodeStart findStart() {

@@ -25,7 +25,9 @@ final class EventTypesAotProcessor implements BeanRegistrationAotProcessor {
     if (!name.equals(MemberlistClusterEventsAutoConfiguration.TYPES)) {
       return null;
     }
-    var types = bean.getBeanFactory().getBean(name, ClusterEventTypes.class).all();
+    var registry = bean.getBeanFactory().getBean(name, ClusterEventTypes.class);
+    registry.refuseNamesakes(new HeardTypes(bean.getBeanFactory()));
+    var types = registry.all();
     return BeanRegistrationAotContribution.withCustomCodeFragments(
         fragments -> new FoundTypes(fragments, types));
   }

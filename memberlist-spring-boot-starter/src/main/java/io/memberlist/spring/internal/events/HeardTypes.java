@@ -28,7 +28,6 @@ import org.springframework.core.MethodIntrospector;
 import org.springframework.core.MethodIntrospector.MetadataLookup;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -40,6 +39,7 @@ public final class HeardTypes {
   private final Set<Class<?>> types = new LinkedHashSet<>();
   private final Map<AbstractApplicationContext, Integer> listenerCounts = new HashMap<>();
   private final Map<String, List<ResolvableType>> transactional = new TreeMap<>();
+  private final Map<Class<?>, Boolean> marksListener = new HashMap<>();
   private boolean open;
 
   /**
@@ -52,7 +52,7 @@ public final class HeardTypes {
         next = each.getParentBeanFactory()) {
       if (each instanceof AbstractApplicationContext context) {
         listenerCounts.put(context, context.getApplicationListeners().size());
-        context.getApplicationListeners().stream()
+        List.copyOf(context.getApplicationListeners()).stream()
             .map(Object::getClass)
             .filter(type -> !isOfSpring(type) && type != LocalOnlyWarning.class)
             .forEach(type -> hearAs(ResolvableType.forClass(type)));
@@ -108,13 +108,38 @@ public final class HeardTypes {
               ? beans.getMergedBeanDefinition(name).getResolvableType() // lambdas lose generics
               : ResolvableType.forClass(type));
     }
-    if (AnnotationUtils.isCandidateClass(type, EventListener.class)) {
+    if (declaresListener(type)) {
       MethodIntrospector.selectMethods(
               type,
               (MetadataLookup<EventListener>)
                   method -> AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class))
           .forEach((method, listener) -> look(type, method, listener));
     }
+  }
+
+  /** Spares most beans Spring's search for merged annotations, because every start comes here. */
+  private boolean declaresListener(@Nullable Class<?> type) {
+    if (type == null || type.getName().startsWith("java.")) {
+      return false;
+    }
+    for (var method : type.getDeclaredMethods()) {
+      for (var annotation : method.getDeclaredAnnotations()) {
+        if (marksListener.computeIfAbsent(annotation.annotationType(), HeardTypes::marksListener)) {
+          return true;
+        }
+      }
+    }
+    for (var each : type.getInterfaces()) {
+      if (declaresListener(each)) {
+        return true;
+      }
+    }
+    return declaresListener(type.getSuperclass());
+  }
+
+  private static boolean marksListener(Class<?> annotation) {
+    return annotation == EventListener.class
+        || AnnotatedElementUtils.isAnnotated(annotation, EventListener.class);
   }
 
   private void hearAs(ResolvableType listener) {

@@ -26,21 +26,21 @@ final class TransactionalListeners {
   private TransactionalListeners() {}
 
   /**
-   * Warns if a transactional listener would miss cluster events, and throws if only the starter
-   * publishes its event, so that it can never run. Inspects the beans only if the context has any
-   * transactional listener.
+   * Throws if a transactional listener declares a cluster event. One of a supertype only gets a
+   * warning, because it may be meant for local events, as that of an outbox is.
    */
-  static void check(AbstractApplicationContext context, Supplier<ClusterEventTypes> types) {
+  static void check(
+      AbstractApplicationContext context, HeardTypes heard, Supplier<ClusterEventTypes> types) {
     if (context.getApplicationListeners().stream()
         .noneMatch(listener -> listener instanceof TransactionalApplicationListener)) {
       return;
     }
-    var listeners = new HeardTypes(context).transactional();
-    var neverRun = methods(listeners, TransactionalListeners::isOfStarter);
+    var listeners = heard.transactional();
+    var neverRun = methods(listeners, TransactionalListeners::isClusterEvent);
     if (!neverRun.isEmpty()) {
       throw new IllegalStateException(textOf(neverRun));
     }
-    var skipped = methods(listeners, event -> isClusterEvent(event, types));
+    var skipped = methods(listeners, event -> isSupertype(event, types));
     if (!skipped.isEmpty()) {
       log.warn(textOf(skipped));
     }
@@ -67,15 +67,16 @@ final class TransactionalListeners {
         + " @TransactionalEventListener(fallbackExecution = true)";
   }
 
-  private static boolean isOfStarter(Class<?> type) {
-    return type == ReceivedClusterEvent.class || type == ClusterEventsMissedEvent.class;
+  private static boolean isClusterEvent(Class<?> type) {
+    return type.isAnnotationPresent(ClusterEvent.class)
+        || type == ReceivedClusterEvent.class
+        || type == ClusterEventsMissedEvent.class;
   }
 
-  private static boolean isClusterEvent(Class<?> type, Supplier<ClusterEventTypes> types) {
-    return type.isAnnotationPresent(ClusterEvent.class)
-        || (Modifier.isAbstract(type.getModifiers())
-            && !HeardTypes.isOfSpring(type)
-            && hasClusterEvents(type, types));
+  private static boolean isSupertype(Class<?> type, Supplier<ClusterEventTypes> types) {
+    return Modifier.isAbstract(type.getModifiers())
+        && !HeardTypes.isOfSpring(type)
+        && hasClusterEvents(type, types);
   }
 
   /**

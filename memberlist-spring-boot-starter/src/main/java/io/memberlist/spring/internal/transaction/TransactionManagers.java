@@ -8,12 +8,16 @@ import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.util.ClassUtils;
 
 /**
  * Watches an application's transaction managers for what Spring's synchronizations do not report.
  * Works without spring-tx, Reactor and R2DBC.
  */
 public final class TransactionManagers {
+
+  private static final String R2DBC =
+      "org.springframework.r2dbc.connection.R2dbcTransactionManager";
 
   private volatile @Nullable ConfigurableListableBeanFactory beans;
   private volatile boolean reactive;
@@ -22,6 +26,8 @@ public final class TransactionManagers {
   public void watch(ConfigurableListableBeanFactory beans) {
     if (Transactions.PRESENT) {
       this.beans = beans;
+      // A manager need not be a bean, for example if each tenant has its own.
+      reactive = ClassUtils.isPresent(R2DBC, beans.getBeanClassLoader());
       Beans.forEach(
           beans,
           bean -> {
@@ -57,8 +63,7 @@ public final class TransactionManagers {
   /** Lets a rollback of a nested reactive transaction drop the tasks that it has held back. */
   public void watchSavepoints() {
     var watched = beans;
-    if (watched != null
-        && Transactions.isPresent("org.springframework.r2dbc.connection.R2dbcTransactionManager")) {
+    if (watched != null && Transactions.isPresent(R2DBC)) {
       Beans.forEach(watched, R2dbcSavepoints::watch);
     }
   }

@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.aot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEvent;
@@ -20,6 +21,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 
 /** Cluster events in an application that is built ahead of time. */
@@ -94,5 +96,21 @@ class EventTypesAotTest {
     assertThat(reflection.onMethodInvocation(PriceChanged.class, "sku")).accepts(hints);
     assertThat(reflection.onMethodInvocation(Amount.class, "value")).accepts(hints);
     assertThat(reflection.onType(Colour.class)).accepts(hints);
+  }
+
+  /** An inner class, which no scan finds. */
+  @ClusterEvent("chosen")
+  final class Namesake {}
+
+  static class Listening {
+    @EventListener({Chosen.class, Namesake.class})
+    void on() {}
+  }
+
+  @Test
+  void twoTypesWithOneNameFailTheBuild(@TempDir Path folder) {
+    assertThatThrownBy(
+            () -> AotBuild.of(folder, List.of(PACKAGES), Application.class, Listening.class))
+        .hasStackTraceContaining("'chosen' is declared twice");
   }
 }

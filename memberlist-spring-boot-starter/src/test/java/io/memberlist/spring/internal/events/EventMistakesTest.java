@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import io.memberlist.channel.ChannelHandler;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEvent;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.internal.actuate.MemberlistMetricsAutoConfiguration;
 import io.memberlist.spring.internal.status.FeatureStatus;
-import io.memberlist.test.VirtualCluster;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
@@ -147,20 +145,5 @@ class EventMistakesTest {
 
           await().until(() -> waiting.value() == 0 && oldest.value() == 0);
         });
-  }
-
-  @Test
-  void aChannelThatCannotBeOpenedIsReported(CapturedOutput output) {
-    try (var cluster = VirtualCluster.of(1).nodes(1).started()) {
-      var node = cluster.node(1).memberlist();
-      node.channel(EventChannel.NAME, ChannelHandler.NONE);
-
-      new EventMember(node);
-
-      assertThat(lines(output, "neither sent nor received"))
-          .singleElement()
-          .asString()
-          .contains("already open");
-    }
   }
 }

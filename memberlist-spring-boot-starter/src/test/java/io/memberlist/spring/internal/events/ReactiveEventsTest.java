@@ -11,6 +11,7 @@ import io.memberlist.spring.cluster.ClusterEvent;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.cluster.ReactiveClusterEventPublisher;
 import io.memberlist.spring.internal.cache.MemberlistCacheEvictionAutoConfiguration;
+import io.memberlist.spring.internal.cache.NoDatabase;
 import io.memberlist.spring.test.ReactiveDatabase;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,6 +25,7 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 
@@ -59,14 +61,33 @@ class ReactiveEventsTest {
   @Test
   void thePlainPublisherRefusesPipelinesOnlyIfTheyMayBeInATransaction() {
     var operator = TransactionalOperator.create(new ReactiveDatabase());
-    bare.run(context -> assertThat(plainly(context).block()).isNotBlank());
+    var noR2dbc = bare.withClassLoader(new FilteredClassLoader("org.springframework.r2dbc"));
+    noR2dbc.run(context -> assertThat(plainly(context).block()).isNotBlank());
     for (var reactive :
-        List.of(runner, bare.withBean(TransactionalOperator.class, () -> operator))) {
+        List.of(
+            bare, // A manager of R2DBC need not be a bean.
+            noR2dbc.withBean(ReactiveDatabase.class),
+            noR2dbc.withBean(TransactionalOperator.class, () -> operator))) {
       reactive.run(context ->
           assertThatIllegalStateException()
               .isThrownBy(plainly(context)::block)
               .withMessageContaining("ReactiveClusterEventPublisher"));
     }
+  }
+
+  @Test
+  void thePlainPublisherServesBlockingCodeBesideR2dbc() {
+    var blocking = new TransactionTemplate(new NoDatabase());
+    bare.run(context -> {
+      var publisher = context.getBean(ClusterEventPublisher.class);
+
+      publisher.publish(new Note("plain"));
+      Mono.just(new Note("within"))
+          .map(note -> blocking.execute(status -> publisher.publish(note)))
+          .block();
+
+      await().until(() -> context.getBean(Listener.class).heard.equals(List.of("plain", "within")));
+    });
   }
 
   private static Mono<String> plainly(ApplicationContext context) {

@@ -50,7 +50,7 @@ class TransactionalListenersTest {
   @TransactionalEventListener
   @interface ModuleListener {}
 
-  static class Skipped {
+  static class Exact {
     @TransactionalEventListener
     void plain(Restocked event) {}
 
@@ -59,7 +59,9 @@ class TransactionalListenersTest {
 
     @TransactionalEventListener(classes = Restocked.class, phase = TransactionPhase.BEFORE_COMMIT)
     void named() {}
+  }
 
+  static class Outbox {
     @TransactionalEventListener
     void parent(Change event) {}
   }
@@ -93,16 +95,24 @@ class TransactionalListenersTest {
   }
 
   @Test
-  void oneWarningNamesEachThatWillNotRun(CapturedOutput output) {
+  void aListenerOfASupertypeStartsWithAWarning(CapturedOutput output) {
     runner
-        .withBean(Skipped.class)
+        .withBean(Outbox.class)
         .withBean(InOrder.class)
+        .run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(output).containsOnlyOnce(WARNING).contains(": Outbox.parent. Use @EventListener");
+  }
+
+  @Test
+  void aListenerOfTheEventsOwnTypeStopsTheStartup() {
+    runner
+        .withBean(Exact.class)
+        .withBean(Outbox.class)
         .run(context ->
-            assertThat(output)
-                .containsOnlyOnce(WARNING)
-                .contains(
-                    ": Skipped.composed, Skipped.named, Skipped.parent,"
-                        + " Skipped.plain. Use @EventListener"));
+            assertThat(context)
+                .getFailure()
+                .hasMessageContaining(": Exact.composed, Exact.named, Exact.plain. Use @Event"));
   }
 
   @Test
