@@ -40,7 +40,7 @@ public sealed interface Answer<A> {
       TIMED_OUT,
       /** The addressee is no member, has left or has been declared dead. */
       GONE,
-      /** The asker's own node is stopping. */
+      /** The asker's own node is stopping, or has had a fatal error. */
       STOPPED,
       /** No instance is ready to own the key, so nobody was asked. */
       NO_OWNER

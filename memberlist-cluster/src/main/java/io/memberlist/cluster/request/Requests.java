@@ -138,6 +138,11 @@ public final class Requests implements AutoCloseable {
     channel.trace(tracing);
   }
 
+  /** Removes the handler of a type. This is for the starter, and may change in any release. */
+  public void removeHandler(String type) {
+    channel.removeHandler(type);
+  }
+
   /** Returns a counter, which only grows. */
   public long count(Counter counter) {
     return channel.count(counter);

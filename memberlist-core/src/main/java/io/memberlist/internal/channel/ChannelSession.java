@@ -6,6 +6,7 @@ import io.memberlist.Problem;
 import io.memberlist.internal.channel.Frame.Data;
 import io.memberlist.internal.channel.Frame.Forward;
 import io.memberlist.internal.channel.Frame.Receipt;
+import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.log.LogEvent.Level;
 import java.util.List;
 import java.util.Map;
@@ -401,6 +402,11 @@ public final class ChannelSession {
       draining = true;
       new Drain(this).forShutdown(channels.values(), leftOfLeaveNanos);
     }
+  }
+
+  /** Tells the watchers that need to know of a fatal error. They may run application code. */
+  public void failed(Consumer<Throwable> onError) {
+    channels.values().forEach(channel -> Guard.run(channel::failed, onError));
   }
 
   void stopApplicationChannels() {

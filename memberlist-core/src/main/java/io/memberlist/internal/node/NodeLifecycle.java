@@ -195,17 +195,20 @@ final class NodeLifecycle {
 
   /** Cleans up after a session that has failed, and notifies the application. */
   private void onSessionFailed(Session session, Throwable cause) {
+    boolean known; // if the application's start failed, or it has shut the node down
     lock.lock();
     try {
-      if (current != session) {
-        return; // the application already knows: its start failed, or it shut the node down
+      known = current != session;
+      if (!known) {
+        stopSession(session);
       }
-      stopSession(session);
     } finally {
       lock.unlock();
     }
+    // This comes first, because the delegate may start the node again.
+    session.localNode().channels.failed(e -> log.error("A channel could not end its calls", e));
     var events = session.localNode().config().events();
-    if (events != null) {
+    if (events != null && !known) {
       Guard.run(
           () -> events.notifyFailure(cause),
           e -> log.error("A delegate failed to handle an event", e));

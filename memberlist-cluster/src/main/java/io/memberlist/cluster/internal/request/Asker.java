@@ -187,6 +187,8 @@ final class Asker {
     if (request.result.isDone()) {
       // Another thread has completed the request, possibly before the timer was set.
       timer.cancel();
+    } else if (!channel.isRunning()) {
+      abandon(request); // The node has failed meanwhile, and runs no timer.
     }
   }
 
@@ -294,8 +296,8 @@ final class Asker {
   }
 
   /**
-   * Resumes the uncompleted requests after the local node has failed and been restarted. The
-   * failure discarded their time-out timers and completion tasks, so this schedules them again.
+   * Accepts requests again, and schedules the timers and completions of those that are open. A node
+   * that was killed in a simulation has dropped them without a word.
    */
   void restarted() {
     synchronized (this) {
@@ -311,18 +313,25 @@ final class Asker {
     }
   }
 
-  /**
-   * Completes all outstanding requests without waiting for further answers. This happens on the
-   * calling thread, because a task handed to a worker thread during shutdown might never run.
-   */
+  /** Refuses further requests, and completes the open ones. */
   void stop() {
     synchronized (this) {
       stopping = true;
     }
-    for (var request : snapshot()) {
-      request.giveUp(Missing.Cause.STOPPED).forEach(name -> outbox.ended(name, request.id));
-      complete(request);
-    }
+    abandonAll();
+  }
+
+  /**
+   * Completes the open requests without waiting for further answers. This happens on the calling
+   * thread, because a task handed to a worker of a stopping node might never run.
+   */
+  void abandonAll() {
+    snapshot().forEach(this::abandon);
+  }
+
+  private void abandon(OpenRequest<?> request) {
+    request.giveUp(Missing.Cause.STOPPED).forEach(name -> outbox.ended(name, request.id));
+    complete(request);
   }
 
   void close() {

@@ -14,6 +14,7 @@ import io.memberlist.cluster.request.RequestHandler;
 import io.memberlist.cluster.request.RequestLimits;
 import io.memberlist.cluster.request.RequestType;
 import io.memberlist.cluster.request.Requests.Counter;
+import io.memberlist.internal.FailureWatcher;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
@@ -24,7 +25,7 @@ import java.util.concurrent.CompletionStage;
  * Handles the request channel: passes incoming requests to the {@link Responder}, and incoming
  * answers to the {@link Asker}.
  */
-public final class RequestChannel implements ChannelHandler, NodeWatcher {
+public final class RequestChannel implements ChannelHandler, NodeWatcher, FailureWatcher {
 
   private final Channel channel;
   private final Outcomes outcomes;
@@ -104,6 +105,10 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
     responder.handle(type, handler);
   }
 
+  public void removeHandler(String type) {
+    responder.removeHandler(type);
+  }
+
   public void trace(RequestTracing tracing) {
     asker.tracing = tracing;
     responder.tracing = tracing;
@@ -150,6 +155,11 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher {
   @Override
   public void stopping() {
     asker.stop();
+  }
+
+  @Override
+  public void failed() {
+    asker.abandonAll();
   }
 
   public void close() {

@@ -92,6 +92,10 @@ final class Responder {
     }
   }
 
+  void removeHandler(String type) {
+    handlers.remove(type);
+  }
+
   void traced(RequestMessage.Trace trace) {
     if (trace.headers().length <= RequestMessage.Trace.MAX_BYTES) {
       traces.put(trace.id(), trace.headers());

@@ -15,6 +15,7 @@ import io.memberlist.cluster.RunNowException.Reason;
 import io.memberlist.cluster.internal.coordinator.Election;
 import io.memberlist.cluster.internal.coordinator.JobView.AddedBy;
 import io.memberlist.cluster.internal.standing.Channels;
+import io.memberlist.internal.FailureWatcher;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * Sends requests to run a scheduled job right now to the instance that is elected to run that job,
  * and serves such requests from other instances.
  */
-public final class RunRequests implements ChannelHandler, NodeWatcher {
+public final class RunRequests implements ChannelHandler, NodeWatcher, FailureWatcher {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.cluster.coordinator");
 
@@ -297,11 +298,12 @@ public final class RunRequests implements ChannelHandler, NodeWatcher {
     sentTo(member.name()::equals).forEach(call -> failSent(call, Reason.NO_INSTANCE));
   }
 
-  /**
-   * Fails all pending {@code runNow} calls. The local node calls this method on an orderly
-   * shutdown. If the node fails instead, the code that opened this {@code RunRequests} must call
-   * it.
-   */
+  @Override
+  public void failed() {
+    stopping();
+  }
+
+  /** Fails all pending {@code runNow} calls. */
   @Override
   public void stopping() {
     forwarded.stopping();

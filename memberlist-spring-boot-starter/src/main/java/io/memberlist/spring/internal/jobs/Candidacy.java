@@ -120,11 +120,7 @@ final class Candidacy {
     }
   }
 
-  void nodeEnded(boolean failed) {
-    if (failed) {
-      // A failed node does not notify its channels, so end the pending runNow calls here.
-      runner.manualRuns().nodeFailed();
-    }
+  void nodeEnded() {
     queue(() -> publish(granted && node.status() == Memberlist.Status.RUNNING));
   }
 

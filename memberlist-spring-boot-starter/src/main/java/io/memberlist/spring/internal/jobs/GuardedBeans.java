@@ -173,13 +173,12 @@ final class GuardedBeans {
     if (scheduler != null && !(scheduler instanceof CronScheduler)) {
       jobs.observeWith(tasks);
       tasks.setTaskScheduler(
-          new CronScheduler(scheduler, guardedNames::contains, jobs, this::offerJobs));
+          new CronScheduler(scheduler, guardedNames::contains, jobs, jobs::fireOn));
     }
   }
 
-  private void offerJobs(CronScheduler scheduler) {
-    if (coordinator.get() instanceof NodeCoordinator real) {
-      real.makeUpWith((job, due) -> jobs.fire(job, due, scheduler));
-    }
+  /** Withdraws the jobs from the coordinator, which outlives a child context. */
+  void close() {
+    jobs.close();
   }
 }

@@ -52,6 +52,9 @@ final class JobRunner {
 
   private static final int MOST_NAMES = 1000;
 
+  /** The jobs of each context that shares this coordinator. */
+  final Set<ScheduledJobs> sources = ConcurrentHashMap.newKeySet();
+
   private final Memberlist node;
   private final Coordinator coordinator;
   private final Election election;
@@ -155,8 +158,11 @@ final class JobRunner {
     }
   }
 
-  void schedulerBegins() {
-    times.values().forEach(each -> each.scheduled(Instant.now()));
+  void schedulerBegins(String job) {
+    var own = times.get(job);
+    if (own != null) {
+      own.scheduled(Instant.now());
+    }
   }
 
   /** Returns the job's timing state, or null unless this instance schedules the job. */
@@ -221,6 +227,11 @@ final class JobRunner {
     } else if (election.keepsCall(job)) {
       own.kept(now, due.period);
     }
+  }
+
+  /** Passes a missed due time to the context that has the job. */
+  void makeUp(String job, Instant due) {
+    sources.forEach(jobs -> jobs.fire(job, due));
   }
 
   /**

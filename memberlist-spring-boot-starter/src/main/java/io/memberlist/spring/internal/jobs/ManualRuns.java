@@ -13,7 +13,6 @@ import io.memberlist.cluster.internal.runnow.RunRequests;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.RateLimitedLog;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -36,7 +35,6 @@ final class ManualRuns implements SmartLifecycle {
   private final Map<String, JobRun> running = new ConcurrentHashMap<>();
   private final RunRequests requests;
   private final RateLimitedLog refusals = RateLimitedLog.of(JobGuard.log, System::nanoTime);
-  private volatile Set<String> switchedOff = Set.of();
 
   ManualRuns(Memberlist node, JobRunner runner, Executor newThread) {
     this.newThread = newThread;
@@ -53,16 +51,11 @@ final class ManualRuns implements SmartLifecycle {
     methods.remove(job);
   }
 
-  /** Sets the jobs whose cron is "-" on this instance. The set may change later. */
-  void switchedOff(Set<String> jobs) {
-    switchedOff = jobs;
-  }
-
   /**
    * Returns whether a job's schedule is disabled here and no other instance has registered the job.
    */
   private boolean isSwitchedOff(String job) {
-    return switchedOff.contains(job)
+    return runner.sources.stream().anyMatch(jobs -> jobs.isSwitchedOff(job))
         && runner.election().job(job).addedBy() == AddedBy.NOBODY
         && !runner.election().belongsToPeer(job);
   }
@@ -209,14 +202,6 @@ final class ManualRuns implements SmartLifecycle {
     var ends =
         running.values().stream().map(run -> run.closed).toArray(CompletableFuture<?>[]::new);
     var unused = CompletableFuture.allOf(ends).whenComplete((all, cancelled) -> callback.run());
-  }
-
-  /**
-   * Ends the pending {@code runNow} requests, because a node that fails does not notify its
-   * channels.
-   */
-  void nodeFailed() {
-    requests.stopping();
   }
 
   void close() {

@@ -5,7 +5,6 @@ import io.memberlist.Tags;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.internal.ApplicationInstances;
-import io.memberlist.spring.internal.ConditionalOnNotInherited;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.node.AnnouncedTags;
 import io.memberlist.spring.internal.node.ConditionalOnFeatureNode;
@@ -81,8 +80,8 @@ public final class MemberlistCoordinatorAutoConfiguration {
     }
   }
 
+  /** Exists in a child context too, because a post-processor sees only its own context's beans. */
   @Bean
-  @ConditionalOnNotInherited
   static RunOnCoordinatorPostProcessor memberlistRunOnCoordinatorPostProcessor(
       ObjectProvider<MemberlistCoordinator> coordinator) {
     return new RunOnCoordinatorPostProcessor(coordinator::getObject);

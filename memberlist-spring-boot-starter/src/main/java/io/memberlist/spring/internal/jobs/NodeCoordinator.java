@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -53,7 +52,6 @@ public final class NodeCoordinator extends MemberlistCoordinator
   private final InstanceState state;
   private final ConfigurableApplicationContext context;
   private volatile @Nullable Candidacy candidacy;
-  private volatile @Nullable BiConsumer<String, Instant> cronJobs;
   private volatile boolean wanted;
   private volatile boolean stopped;
   private boolean closed;
@@ -206,18 +204,11 @@ public final class NodeCoordinator extends MemberlistCoordinator
     return stopped;
   }
 
-  /**
-   * Sets the callback that catches up on a cron job's run that was due before this instance's
-   * scheduler started.
-   */
-  void makeUpWith(BiConsumer<String, Instant> jobs) {
-    cronJobs = jobs;
-  }
-
+  /** Catches up on a cron job's run that was due before this instance's scheduler started. */
   void makeUp(String job, Instant due) {
-    var jobs = cronJobs;
-    if (jobs != null) {
-      jobs.accept(job, due);
+    var entered = candidacy;
+    if (entered != null) {
+      entered.runner().makeUp(job, due);
     }
   }
 
@@ -230,7 +221,7 @@ public final class NodeCoordinator extends MemberlistCoordinator
     }
     var entered = candidacy;
     if (ended && entered != null) {
-      entered.nodeEnded(event instanceof MemberlistFailedEvent);
+      entered.nodeEnded();
     }
   }
 

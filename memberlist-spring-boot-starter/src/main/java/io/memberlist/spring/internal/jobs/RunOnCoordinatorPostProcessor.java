@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -45,7 +46,8 @@ final class RunOnCoordinatorPostProcessor
         MergedBeanDefinitionPostProcessor,
         BeanFactoryAware,
         Ordered,
-        SmartInitializingSingleton {
+        SmartInitializingSingleton,
+        DisposableBean {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.coordinator");
 
@@ -129,6 +131,14 @@ final class RunOnCoordinatorPostProcessor
     }
     if (known != null) {
       known.singletonsExist();
+    }
+  }
+
+  @Override
+  public void destroy() {
+    var known = guarded;
+    if (known != null) {
+      known.close();
     }
   }
 

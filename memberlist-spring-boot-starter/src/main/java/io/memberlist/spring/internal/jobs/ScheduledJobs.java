@@ -55,6 +55,7 @@ final class ScheduledJobs {
 
   private volatile @Nullable JobRunner runner;
   private volatile @Nullable ScheduledTaskRegistrar registrar;
+  private volatile @Nullable CronScheduler scheduler;
 
   /** Returns a method's cluster-wide job name: the annotation's name, or else "bean.method". */
   static String name(String beanName, Method method) {
@@ -99,6 +100,9 @@ final class ScheduledJobs {
       var job = new Job(beanName, targetOf(proxy), proxy, method, new Schedule(method, resolver));
       if (job.schedule.isActive()) {
         refuseNamesake(name, job);
+        if (runner != null) {
+          refuseNamesakeElsewhere(name, runner);
+        }
         var replaced = jobs.put(name, job);
         unscheduled.removeIf(each -> each == replaced);
         cancelled.removeIf(each -> each == replaced);
@@ -124,6 +128,20 @@ final class ScheduledJobs {
                   job.method.getName(),
                   name));
     }
+  }
+
+  private void refuseNamesakeElsewhere(String name, JobRunner runner) {
+    if (runner.sources.stream().anyMatch(each -> each != this && each.jobs.containsKey(name))) {
+      throw new IllegalStateException(
+          ("The job '%s' is in two contexts that share a node, so one would not run. Keep its bean"
+                  + " in one context, or give each job its own @RunOnCoordinator(name = ...)")
+              .formatted(name));
+    }
+  }
+
+  /** Returns whether the job's cron is "-" here. */
+  boolean isSwitchedOff(String name) {
+    return switchedOff.contains(name);
   }
 
   static Object targetOf(Object bean) {
@@ -152,10 +170,17 @@ final class ScheduledJobs {
   /** Registers the current and future jobs with the runner's election. */
   synchronized void announceWith(JobRunner runner) {
     if (this.runner == null) {
+      jobs.keySet().forEach(name -> refuseNamesakeElsewhere(name, runner));
       this.runner = runner;
-      runner.manualRuns().switchedOff(switchedOff);
+      runner.sources.add(this);
       jobs.values().stream().filter(job -> !contains(cancelled, job)).forEach(this::announce);
       methods.forEach(runner.election()::addMethod);
+    }
+  }
+
+  synchronized void close() {
+    if (runner != null) {
+      runner.sources.remove(this);
     }
   }
 
@@ -190,7 +215,7 @@ final class ScheduledJobs {
     }
     var present = runner;
     if (present != null) {
-      present.schedulerBegins();
+      jobs.keySet().forEach(present::schedulerBegins);
     }
   }
 
@@ -254,16 +279,21 @@ final class ScheduledJobs {
     return text.equals(invocable.getDeclaringClass().getName() + suffix);
   }
 
+  /** Sets the scheduler for {@link #fire}. */
+  void fireOn(CronScheduler scheduler) {
+    this.scheduler = scheduler;
+  }
+
   /**
    * Offers to run a job for a past due time that the local scheduler never saw. Does nothing unless
    * that time matches the job's cron schedule on this instance.
    */
-  void fire(String name, Instant instant, CronScheduler scheduler) {
+  void fire(String name, Instant instant) {
     var job = jobs.get(name);
     var present = runner;
-    if (job != null && present != null) {
-      scheduler
-          .schedulerOf(job.method.getName(), instant)
+    var cron = scheduler;
+    if (job != null && present != null && cron != null) {
+      cron.schedulerOf(job.method.getName(), instant)
           .ifPresent(executor -> present.supply(name, instant, executor));
     }
   }

@@ -9,16 +9,18 @@ import io.memberlist.cluster.request.Requests;
 import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.NodeUser;
+import io.memberlist.spring.internal.OwnListener;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.Traces;
+import io.memberlist.spring.internal.node.FeatureNode;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
 import io.memberlist.spring.request.ClusterRequests;
 import io.memberlist.spring.request.Question;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -26,11 +28,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Holds the node's {@link Requests} service, with the request types and handler methods. */
+/**
+ * Holds the node's {@link Requests} service, with one context's request types and handler methods.
+ * A node has only one such service, so a child context uses its parent's.
+ */
 final class NodeRequests implements NodeUser, AutoCloseable {
 
   static final String BEAN_NAME = "memberlistNodeRequests";
@@ -43,9 +51,13 @@ final class NodeRequests implements NodeUser, AutoCloseable {
   private final Payloads payloads;
   private final String configuredName;
   private final Function<String, Owners> owners;
-  private final Runnable removeMeters;
+  private final Runnable release;
   private final Map<Class<?>, RequestType<Object, Object>> types = new ConcurrentHashMap<>();
-  private final Map<String, HandlerMethod> handlers = new HashMap<>();
+
+  /** The handlers of all contexts that share the node, by the name of their request. */
+  private final Map<String, HandlerMethod> handlers;
+
+  private final Set<String> ownHandlers = ConcurrentHashMap.newKeySet();
   private volatile String lastUnknown = "";
   private volatile boolean answering = true;
 
@@ -55,33 +67,67 @@ final class NodeRequests implements NodeUser, AutoCloseable {
       Map<String, String> settings,
       Function<String, Owners> owners,
       ConfigurableApplicationContext context) {
-    var environment = context.getEnvironment();
     this.node = node;
     this.limits = limits;
-    payloads =
-        new Payloads(
-            context.getBeanProvider(ClusterEventCodec.class).orderedStream().toList(),
-            limits.maxBytes());
-    configuredName = ApplicationInstances.nameIn(environment);
     this.owners = owners;
+    payloads = payloadsIn(context, limits);
+    configuredName = ApplicationInstances.nameIn(context.getEnvironment());
+    handlers = new ConcurrentHashMap<>();
     requests = Requests.open(node, limits, settings);
     requests.trace(new ObservedRequests(Traces.of(context)));
-    removeMeters =
+    Runnable removeMeters =
         ClassUtils.isPresent(
                 "io.micrometer.core.instrument.MeterRegistry", getClass().getClassLoader())
             ? RequestMeters.register(requests, context)
             : () -> {};
+    release =
+        () -> {
+          removeMeters.run();
+          requests.close();
+        };
+  }
+
+  private NodeRequests(
+      NodeRequests parent, RequestLimits limits, ConfigurableApplicationContext child) {
+    var shared = parent.limits;
+    Assert.state(
+        limits.maxOpen() == shared.maxOpen()
+            && limits.maxBytes() == shared.maxBytes()
+            && limits.handlers() == shared.handlers(),
+        "A child context sends and answers requests through its parent, so it cannot have its own"
+            + " memberlist.requests.max-size, max-open or handlers. Set them in the parent");
+    node = parent.node;
+    this.limits = limits;
+    owners = parent.owners;
+    payloads = payloadsIn(child, limits);
+    configuredName = parent.configuredName;
+    handlers = parent.handlers;
+    requests = parent.requests;
+    release = this::removeHandlers;
+    child.addApplicationListener(new ChildClosing(child, release));
+  }
+
+  private static Payloads payloadsIn(ConfigurableApplicationContext context, RequestLimits limits) {
+    var codecs = context.getBeanProvider(ClusterEventCodec.class).orderedStream().toList();
+    return new Payloads(codecs, limits.maxBytes());
   }
 
   /** Creates an instance with the application's settings. */
   static NodeRequests create(Memberlist node, ConfigurableApplicationContext context) {
-    var properties =
+    var limits =
         Binder.get(context.getEnvironment())
-            .bindOrCreate("memberlist.requests", MemberlistRequestsProperties.class);
+            .bindOrCreate("memberlist.requests", MemberlistRequestsProperties.class)
+            .toLimits();
+    var parent = context.getParent();
+    if (parent != null
+        && parent.containsBean(BEAN_NAME)
+        && parent.getBean(FeatureNode.class).node() == node) {
+      return new NodeRequests(in(parent), limits, context);
+    }
     var ownership = SingletonSupplier.of(() -> NodeOwnership.in(context));
     return new NodeRequests(
         node,
-        properties.toLimits(),
+        limits,
         MemberlistRequestsProperties.SETTINGS,
         application -> ownership.obtain().ownersOf(application),
         context);
@@ -165,10 +211,12 @@ final class NodeRequests implements NodeUser, AutoCloseable {
       var type = type(handler.requestType());
       var other = handlers.putIfAbsent(type.name(), handler);
       if (other != null) {
+        var place = ownHandlers.contains(type.name()) ? "" : " in another context";
         throw new IllegalArgumentException(
-            "request '%s' can have only one handler, and %s answers it already"
-                .formatted(type.name(), other));
+            "request '%s' can have only one handler, and %s answers it already%s. Remove one of them"
+                .formatted(type.name(), other, place));
       }
+      ownHandlers.add(type.name());
       // Once beans are being destroyed, leave requests unanswered, so that the asker reports this
       // instance as missing.
       requests.handleAsync(
@@ -188,7 +236,28 @@ final class NodeRequests implements NodeUser, AutoCloseable {
 
   @Override
   public void close() {
-    removeMeters.run();
-    requests.close();
+    release.run();
+  }
+
+  private void removeHandlers() {
+    answering = false;
+    for (var type : List.copyOf(ownHandlers)) {
+      if (ownHandlers.remove(type)) {
+        requests.removeHandler(type);
+        handlers.remove(type);
+      }
+    }
+  }
+
+  /** Acts before a child's beans are destroyed, since only the parent has the node's lifecycle. */
+  private record ChildClosing(ConfigurableApplicationContext child, Runnable action)
+      implements ApplicationListener<ContextClosedEvent>, OwnListener {
+
+    @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+      if (event.getApplicationContext() == child) {
+        action.run();
+      }
+    }
   }
 }

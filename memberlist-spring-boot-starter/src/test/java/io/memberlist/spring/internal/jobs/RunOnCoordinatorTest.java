@@ -1,7 +1,6 @@
 package io.memberlist.spring.internal.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Config;
@@ -11,7 +10,6 @@ import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.cluster.RunOnCoordinator;
 import io.memberlist.spring.event.EventOrigin;
-import io.memberlist.spring.event.MemberlistFailedEvent;
 import io.memberlist.spring.event.MessageReceivedEvent;
 import io.memberlist.spring.internal.node.AnnouncedTags;
 import io.memberlist.spring.internal.node.InstanceState;
@@ -36,8 +34,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
-import org.springframework.core.Ordered;
-import org.springframework.core.annotation.Order;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -292,31 +288,6 @@ class RunOnCoordinatorTest {
               .until(() ->
                   Thread.getAllStackTraces().keySet().stream()
                       .noneMatch(t -> t.getName().startsWith("memberlist-coordinator")));
-        });
-  }
-
-  static class Throwing {
-    @EventListener
-    @Order(Ordered.HIGHEST_PRECEDENCE)
-    void on(MemberlistFailedEvent event) {
-      throw new IllegalStateException("from the application");
-    }
-  }
-
-  @Test
-  void aListenerThatThrowsDoesNotKeepAFailureFromTheCoordinator() {
-    runner
-        .withPropertyValues("memberlist.coordinator.settle-time=1h")
-        .withBean(Throwing.class)
-        .run(context -> {
-          var waiting = context.getBean(MemberlistCoordinator.class).runNow("job.guarded");
-          var origin = new EventOrigin(context.getBean(Memberlist.class), 1, Instant.EPOCH);
-
-          assertThatIllegalStateException()
-              .isThrownBy(
-                  () -> context.publishEvent(new MemberlistFailedEvent(origin, new Error())));
-
-          await().atMost(LONG).until(waiting::isCompletedExceptionally);
         });
   }
 

@@ -8,7 +8,9 @@ import io.memberlist.Memberlist;
 import io.memberlist.Problem;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.autoconfigure.MemberlistLifecycle;
+import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.cluster.OwnershipChangedEvent;
+import io.memberlist.spring.cluster.RunOnCoordinator;
 import io.memberlist.spring.event.MemberlistFailedEvent;
 import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.event.NodeLeftEvent;
@@ -36,6 +38,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /** A node that has ended by itself is no silent one: everybody is told, and it comes back. */
 @Tag("boot")
@@ -91,6 +95,27 @@ class RestartTest {
 
   private static List<MemberlistFailedEvent> failures(TestApplication application) {
     return application.context().getBean(EventRecorder.class).of(MemberlistFailedEvent.class);
+  }
+
+  @EnableScheduling
+  static class Nightly {
+    @Scheduled(cron = "0 0 2 1 1 *")
+    @RunOnCoordinator(name = "nightly")
+    public void run() {}
+  }
+
+  @Test
+  void aFailureEndsTheWaitForARunOnDemand() {
+    try (var application =
+        TestApplication.startWithoutWeb(
+            List.of(Application.class, Nightly.class), "memberlist.coordinator.settle-time=1h")) {
+      var waiting = application.context().getBean(MemberlistCoordinator.class).runNow("nightly");
+
+      fail();
+
+      await().until(waiting::isDone);
+      assertThat(waiting.exceptionNow()).hasMessageContaining("node has stopped");
+    }
   }
 
   @Test
