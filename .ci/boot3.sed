@@ -9,3 +9,12 @@ s/boot\.web\.server\.(reactive|servlet)\.context\./boot.web.\1.context./
 s/\.on(Method|Constructor)Invocation\(/.on\1(/
 # Deletes each test method that follows a comment starting with "// Only Spring 7".
 /^  \/\/ Only Spring 7 /,/^  }$/d
+# The tests of the codec use the Jackson of their Spring Boot.
+/^package io\.memberlist\.spring\.internal\.codec;/,$ {
+  s/tools\.jackson/com.fasterxml.jackson/
+  s/ValueSerializerModifier/BeanSerializerModifier/g
+  s/Value(Serializer|Deserializer)/Json\1/g
+  s/SerializationContext/SerializerProvider/g
+  s/BeanDescription\.Supplier/BeanDescription/g
+  s/core\.json\.JsonFactory/core.JsonFactory/
+}

@@ -1,280 +1,347 @@
 package io.memberlist.spring.internal.codec;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
-import java.lang.reflect.TypeVariable;
+import io.memberlist.spring.internal.codec.Shape.Declared;
+import io.memberlist.spring.internal.codec.Shape.Slot;
+import io.memberlist.spring.internal.spi.FormattedValues;
+import io.memberlist.spring.internal.spi.Layout.Mask;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.BeanUtils;
-import org.springframework.core.ResolvableType;
-import org.springframework.util.ObjectUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
- * Compares a value with its deserialized copy, and finds the fields that come back empty or with a
- * value of another class.
+ * Finds the first place where a copy differs from the value that was sent, in a value or a class.
+ * These are no difference:
  *
- * <p>The comparison must not change the value. So fields hidden from Jackson are not read, and the
- * application's {@code equals} and {@code hashCode} methods are not called.
+ * <ol>
+ *   <li>What the application's JSON does not show, or shows masked. A format is no mask.
+ *   <li>What a field's own {@code @JsonFormat} shortens.
+ *   <li>The classes within what is declared as {@code Object}.
+ *   <li>The order of a set or a map, and the class of a collection.
+ *   <li>A computed property, unless it shows that an unseen field is lost.
+ * </ol>
+ *
+ * <p>It follows only the properties that are shown, and calls no {@code equals} or {@code hashCode}
+ * of the application. So it loads nothing that is hidden. Each method returns the difference as a
+ * text without data, or null.
  */
 final class Differences {
 
-  private static final int MAX_DEPTH = 8;
+  private static final Slot ROOT =
+      new Slot("the value", Declared.CLASSES, Mask.NONE, null, null, null);
+
+  /** How far below an element of a set its hash code looks. */
+  private static final int HASH_DEPTH = 2;
+
+  private final ShownValue shown;
+  private final JsonView view;
 
   /**
-   * A position in the value.
-   *
-   * @param field the field that holds the value, directly or in a collection
-   * @param mayOmit whether an enclosing class leaves out fields on purpose
+   * The original of each bean that is being compared or has passed, since beans may form cycles.
    */
-  private record Place(String field, ResolvableType declared, int depth, boolean mayOmit) {
-    Place inside(ResolvableType element) {
-      return new Place(field, element, depth + 1, mayOmit);
-    }
+  private final IdentityHashMap<Object, Object> originals = new IdentityHashMap<>();
+
+  /** Counts the hidden and masked values that were passed. */
+  private int hidden;
+
+  private Differences(ShownValue shown) {
+    this.shown = shown;
+    view = shown.view;
   }
 
-  /**
-   * A field that is compared.
-   *
-   * @param open whether it is declared as {@code Object} or a type variable
-   * @param plain whether its type leaves no room for a value of another class
-   */
-  private record Slot(
-      Field field, String name, ResolvableType declared, boolean open, boolean plain) {}
-
-  /** The fields of a class, cached because reading annotations is slow. */
-  private record Shape(List<Slot> slots, boolean omitsOnPurpose) {}
-
-  private static final ClassValue<Shape> SHAPES =
-      new ClassValue<>() {
-        @Override
-        protected Shape computeValue(Class<?> type) {
-          return new Shape(slotsOf(type), omitsOnPurpose(type));
-        }
-      };
-
-  final Set<String> lost = new TreeSet<>();
-  final Set<String> changed = new TreeSet<>();
-
-  /** The plain values in open fields that change their class, and the subclasses that lose data. */
-  final Set<String> certain = new TreeSet<>();
-
-  private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
-  private final boolean thorough;
-
-  /** Unless {@code thorough}, the comparison skips the fields that can hold nothing certain. */
-  Differences(boolean thorough) {
-    this.thorough = thorough;
+  static @Nullable String first(ShownValue shown, Object copy) throws Exception {
+    return new Differences(shown).compare(shown.value, copy, ROOT, Declared.CLASSES);
   }
 
-  void find(Object value, Object copy) {
-    compare(value, copy, new Place("the value", ResolvableType.NONE, 0, false));
+  private @Nullable String compare(
+      @Nullable Object sent, @Nullable Object copy, Slot at, Declared declared) throws Exception {
+    if (sent == copy || (SimpleValues.include(sent) && SimpleValues.areEqual(sent, copy))) {
+      return null;
+    }
+    if (sent == null) { // An empty Optional or a NullNode may stand for null.
+      return view.showsAlike(null, copy) ? null : "a value instead of null in " + at.name();
+    }
+    boolean isData =
+        declared == Declared.DATA || (declared == Declared.OBJECT && !SimpleValues.include(sent));
+    if (isData && isJson(copy) && !view.exact.isTyped()) {
+      return compareSizes(sent, copy, at);
+    }
+    if (SimpleValues.include(sent)) {
+      return isMasked(sent, copy, at) || isShortened(sent, copy, at)
+          ? null
+          : describe(sent, copy, at);
+    }
+    if (sent instanceof Map.Entry<?, ?> entry && copy instanceof Map.Entry<?, ?> copied) {
+      var key = compare(entry.getKey(), copied.getKey(), at, declared);
+      return key != null ? key : compare(entry.getValue(), copied.getValue(), at, declared);
+    }
+    var shape = view.shapeOf(sent.getClass(), at.property());
+    var elements = elementsOf(sent);
+    boolean bySerializer = shape.layout().isCustom() || (elements == null && !shape.isBean());
+    if (bySerializer
+        && (elements != null || !isJson(copy) || sent.getClass().isInstance(copy))
+        && view.showsAlike(sent, copy)) {
+      hidden++;
+      return null;
+    }
+    if (copy != null && elements != null && isSameKind(sent, copy, declared)) {
+      var inside =
+          isData || (declared == Declared.VARIABLE && sent instanceof Map)
+              ? Declared.DATA
+              : declared;
+      return compareAll(sent, elements, copy, at, inside);
+    }
+    if (copy == null || !isSameClass(sent, copy) || (!shape.isBean() && shape.stored().isEmpty())) {
+      return describe(sent, copy, at);
+    }
+    return compareBeans(sent, copy, view.shapeOf(copy.getClass(), at.property()));
   }
 
-  private void compare(@Nullable Object sent, @Nullable Object copy, Place at) {
-    if (sent == null || copy == null || sent == copy || at.depth > MAX_DEPTH) {
-      return;
-    }
-    if (sent instanceof Map<?, ?> map && copy instanceof Map<?, ?> copied) {
-      var types = at.declared.asMap();
-      compareAll(map.keySet(), copied.keySet(), at.inside(types.getGeneric(0)));
-      var values = new HashMap<Object, Object>();
-      copied.forEach((key, value) -> values.put(identity(key), value));
-      var inside = at.inside(types.getGeneric(1));
-      map.forEach((key, value) -> compare(value, isSimple(key) ? values.get(key) : null, inside));
-    } else if (sent instanceof Collection<?> all && copy instanceof Collection<?> copied) {
-      if (all instanceof Set && !(copy instanceof Set) && at.declared.toClass() == Object.class) {
-        changed.add("a List instead of a Set in " + at.field);
-      }
-      compareAll(all, copied, at.inside(at.declared.asCollection().getGeneric()));
-    } else if (sent instanceof Object[] all && copy instanceof Object[] copied) {
-      compareAll(
-          Arrays.asList(all), Arrays.asList(copied), at.inside(at.declared.getComponentType()));
-    } else if (sent instanceof Optional<?> one && copy instanceof Optional<?> copied) {
-      compare(one.orElse(null), copied.orElse(null), at.inside(at.declared.getGeneric()));
-    } else if (sent.getClass() != copy.getClass()) {
-      compareClasses(sent, copy, at);
-      if (copy.getClass().isInstance(sent) && hasDataBeyond(sent, copy.getClass())) {
-        certain.add(describe(sent, copy, at.field));
-      }
-    } else if (!isOfPlatform(sent.getClass()) && visited.add(copy)) {
-      compareFields(sent, copy, at);
-    }
-  }
-
-  private void compareAll(Collection<?> sent, Collection<?> copy, Place at) {
-    if (sent.size() == copy.size() && (copy instanceof List || copy.size() == 1)) {
-      var copies = copy.iterator();
-      sent.forEach(each -> compare(each, copies.next(), at));
-      return;
-    }
-    // The elements cannot be paired by position, so look only for elements whose class has changed.
-    var originals = new HashMap<Object, Object>();
-    sent.forEach(each -> originals.put(identity(each), each));
-    var strangers = new HashMap<Class<?>, Object>();
-    for (var each : copy) {
-      if (originals.remove(identity(each)) == null && each != null) {
-        strangers.put(each.getClass(), each);
-      }
-    }
-    for (var each : originals.values()) {
-      if (each != null && !strangers.isEmpty() && !strangers.containsKey(each.getClass())) {
-        compareClasses(each, strangers.values().iterator().next(), at);
-      }
-    }
-  }
-
-  /** Returns a safe hash key for a value: the value itself if it is simple, or else its type. */
-  private static @Nullable Object identity(@Nullable Object value) {
-    if (value == null || isSimple(value)) {
-      return value;
-    }
+  private static boolean isJson(@Nullable Object value) {
     return value instanceof Map
-        ? Map.class
-        : value instanceof Iterable ? Iterable.class : value.getClass();
+        || value instanceof List
+        || (value != null && SimpleValues.include(value));
   }
 
-  /** Returns whether the value is null, an enum or a simple JDK value, and so is safe to hash. */
-  private static boolean isSimple(@Nullable Object value) {
-    return value == null
-        || value instanceof Enum
-        || (isOfPlatform(value.getClass()) && BeanUtils.isSimpleValueType(value.getClass()));
+  private static @Nullable String compareSizes(Object sent, @Nullable Object copy, Slot at) {
+    var all = elementsOf(sent);
+    var copies = copy == null ? null : elementsOf(copy);
+    return all == null || copies == null || all.size() == copies.size() ? null : elements(at);
   }
 
-  /**
-   * Records a change of class, unless it is harmless: a {@code Timestamp} may arrive as an equal
-   * {@code Date}, and a collection, map or JSON tree as another implementation.
-   */
-  private void compareClasses(Object sent, Object copy, Place at) {
-    boolean alike =
-        (isOfPlatform(copy.getClass()) && copy.equals(sent))
-            || (sent instanceof Iterable && copy instanceof Iterable)
-            || (sent instanceof Map && copy instanceof Map);
-    if (!alike) {
-      changed.add(describe(sent, copy, at.field));
+  /** A mask is what the application's JSON shows in place of a value. It may be a hash. */
+  private boolean isMasked(Object sent, @Nullable Object copy, Slot at) {
+    if (FormattedValues.include(sent.getClass())) {
+      return false;
     }
+    boolean custom = view.shapeOf(sent.getClass(), null).layout().isCustom();
+    boolean masked =
+        sent instanceof String && copy instanceof String text
+            ? (custom || at.mask() != Mask.NONE) && shown.shows(text)
+            : custom && !(copy instanceof String) && view.showsAlike(sent, copy);
+    hidden += masked ? 1 : 0;
+    return masked;
   }
 
-  private static String describe(Object sent, Object copy, String field) {
+  private static boolean isShortened(Object sent, @Nullable Object copy, Slot at) {
+    if (at.mask() == Mask.SERIALIZER
+        && sent instanceof BigDecimal one
+        && copy instanceof BigDecimal other) {
+      return one.compareTo(other) == 0; // It may add or drop zeros.
+    }
+    return at.isFormatted()
+        && copy != null
+        && copy.getClass().isInstance(sent)
+        && FormattedValues.include(sent.getClass())
+        && !(sent instanceof Enum);
+  }
+
+  /** A proxy or an anonymous class arrives as the class that it extends. */
+  private static boolean isSameClass(Object sent, Object copy) {
+    var type = sent.getClass();
+    return type == copy.getClass()
+        || (copy.getClass().isInstance(sent)
+            && (type.isAnonymousClass() || type.getSimpleName().contains("$")));
+  }
+
+  private static String describe(Object sent, @Nullable Object copy, Slot at) {
+    if (copy == null || copy.getClass() == sent.getClass()) {
+      return (copy == null ? "no value in " : "another value in ") + at.name();
+    }
     return "%s instead of %s in %s"
-        .formatted(copy.getClass().getSimpleName(), sent.getClass().getSimpleName(), field);
+        .formatted(copy.getClass().getSimpleName(), sent.getClass().getSimpleName(), at.name());
   }
 
-  /** Returns whether the value shows a filled field that its base class lacks. */
-  private static boolean hasDataBeyond(Object value, Class<?> base) {
-    return !isOfPlatform(value.getClass())
-        && SHAPES.get(value.getClass()).slots.stream()
-            .map(Slot::field)
-            .filter(field -> !field.getDeclaringClass().isAssignableFrom(base) && isShown(field))
-            .map(field -> ReflectionUtils.getField(field, value))
-            .anyMatch(data -> mayBeLazy(data) || !isEmpty(data));
+  private @Nullable String compareBeans(Object sent, Object copy, Shape shape) throws Exception {
+    if (originals.put(copy, sent) == sent) {
+      return null;
+    }
+    int hiddenBefore = hidden;
+    hidden += shape.hides() ? 1 : 0;
+    String found = null;
+    for (int i = 0; found == null && i < shape.stored().size(); i++) {
+      found = compareStored(sent, copy, shape.stored().get(i));
+    }
+    if (found == null && hidden == hiddenBefore && !shape.unseen().isEmpty()) {
+      found = compareUnseen(sent, copy, shape);
+    }
+    if (found != null) {
+      originals.remove(copy);
+    }
+    return found;
   }
 
-  private static boolean isShown(Field field) {
-    var property = BeanUtils.getPropertyDescriptor(field.getDeclaringClass(), field.getName());
-    return Modifier.isPublic(field.getModifiers())
-        || field.isAnnotationPresent(JsonProperty.class)
-        || (property != null && property.getReadMethod() != null);
+  private @Nullable String compareStored(Object sent, Object copy, Slot slot) throws Exception {
+    var value = slot.of(sent);
+    var sources = slot.sources();
+    if (sources != null && value != null && sources.sent(value) != value) {
+      return null;
+    }
+    var arrived = orElse(slot, copy, slot.fieldOf(copy));
+    boolean simple = SimpleValues.include(value);
+    if (!simple && isHiddenByMask(sent, copy, slot, value)) {
+      return null;
+    }
+    var found = compare(value, arrived, slot, slot.declared());
+    if (found == null || !simple) {
+      return found;
+    }
+    // The getter may depend on the time or on a hidden field, or may mask its own text.
+    var field = slot.fieldOf(copy);
+    boolean kept =
+        slot.field() != null
+            && (SimpleValues.areEqual(slot.fieldOf(sent), field)
+                || (value instanceof String && value.equals(field)));
+    return kept || isHiddenByMask(sent, copy, slot, value) ? null : found;
   }
 
-  private void compareFields(Object sent, Object copy, Place at) {
-    var shape = SHAPES.get(sent.getClass());
-    boolean mayOmit = at.mayOmit || shape.omitsOnPurpose;
-    for (var slot : shape.slots) {
-      if (slot.plain && !thorough) {
-        continue;
-      }
-      var value = ReflectionUtils.getField(slot.field, sent);
-      var arrived = ReflectionUtils.getField(slot.field, copy);
-      if (isEmpty(arrived) && mayBeLazy(value)) {
-        continue;
-      }
-      if (slot.open && value != null && arrived != null && changesClass(value, arrived)) {
-        certain.add(describe(value, arrived, slot.name));
-      } else if (!isEmpty(arrived) || isEmpty(value)) {
-        compare(value, arrived, new Place(slot.name, slot.declared, at.depth + 1, mayOmit));
-      } else if (!mayOmit) {
-        lost.add(slot.name);
-      }
+  private static @Nullable Object orElse(Slot slot, Object copy, @Nullable Object other) {
+    try {
+      return slot.of(copy);
+    } catch (Exception _) {
+      return other; // The getter needs a field that is empty.
     }
   }
 
-  private static boolean changesClass(Object value, Object arrived) {
-    return isSimple(value) && value.getClass() != arrived.getClass() && !arrived.equals(value);
-  }
-
-  private static List<Slot> slotsOf(Class<?> type) {
-    var hidden = new HiddenFields(type);
-    var records = new RecordClusterEventCodec();
-    var slots = new ArrayList<Slot>();
-    ReflectionUtils.doWithFields(
-        type,
-        field -> {
-          var name = field.getDeclaringClass().getSimpleName() + "." + field.getName();
-          var declared = ResolvableType.forField(field, type);
-          boolean open =
-              field.getType() == Object.class || field.getGenericType() instanceof TypeVariable;
-          slots.add(
-              new Slot(field, name, declared, open, !open && records.supportsValue(declared)));
-        },
-        field -> holdsData(field) && !hidden.contains(field));
-    return List.copyOf(slots);
-  }
-
-  /**
-   * Returns whether the value is a custom collection or map, which may load its contents when read.
-   * The caller does not read such a value if the copy's field is empty, because the field may have
-   * been excluded on purpose, for example by a Jackson mix-in.
-   */
-  private static boolean mayBeLazy(@Nullable Object value) {
-    return (value instanceof Collection || value instanceof Map) && !isOfPlatform(value.getClass());
+  /** Asks the JSON whether the property is left out, or whether the copy has all that it shows. */
+  private boolean isHiddenByMask(Object sent, Object copy, Slot slot, @Nullable Object value) {
+    var property = slot.property();
+    if (slot.mask() == Mask.NONE
+        || property == null
+        || property.name() == null
+        || slot.sources() != null
+        || !(view.dataOf(view.show(sent)) instanceof Map<?, ?> json)) {
+      return false;
+    }
+    var shows = json.get(property.name());
+    boolean masked =
+        shows == null
+            ? value != null || !json.containsKey(property.name())
+            : slot.mask() == Mask.SERIALIZER
+                && value != null
+                && !FormattedValues.include(value.getClass())
+                && view.dataOf(view.show(copy)) instanceof Map<?, ?> again
+                && shows.equals(again.get(property.name()));
+    hidden += masked ? 1 : 0;
+    return masked;
   }
 
   /**
-   * Returns whether a field should be compared. Names with a dollar sign belong to generated
-   * fields, such as those of Kotlin's lazy properties.
+   * A field that no JSON shows may stay behind. That is a loss if the class shows none of its
+   * fields, or if a computed property changes. One that changes by itself depends on the time.
    */
-  private static boolean holdsData(Field field) {
-    return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
-        && !field.isSynthetic()
-        && !field.getName().contains("$")
-        && !isOfPlatform(field.getDeclaringClass())
-        && field.trySetAccessible();
+  private @Nullable String compareUnseen(Object sent, Object copy, Shape shape) throws Exception {
+    boolean bare = shape.stored().stream().allMatch(each -> each.sources() != null);
+    for (var slot : bare ? shape.unseen() : shape.computed()) {
+      var value = slot.of(sent);
+      var found = compare(value, orElse(slot, copy, null), slot, slot.declared());
+      if (found != null && compare(value, slot.of(sent), slot, slot.declared()) == null) {
+        return found;
+      }
+    }
+    return null;
   }
 
-  private static boolean isOfPlatform(Class<?> type) {
-    var name = type.getName();
-    return name.startsWith("java.")
-        || (name.startsWith("org.springframework.")
-            && !name.startsWith("org.springframework.samples."));
+  private static @Nullable Collection<?> elementsOf(Object value) {
+    return switch (value) {
+      case Collection<?> all -> all;
+      case Map<?, ?> map -> map.entrySet();
+      case Object[] all -> Arrays.asList(all);
+      case Optional<?> one -> one.stream().toList();
+      default -> null;
+    };
   }
 
-  /** Returns whether Jackson annotations on the class suggest that it omits fields on purpose. */
-  private static boolean omitsOnPurpose(Class<?> type) {
-    return Stream.<AnnotatedElement[]>of(
-            new AnnotatedElement[] {type}, type.getDeclaredFields(), type.getMethods())
-        .flatMap(Arrays::stream)
-        .flatMap(element -> Arrays.stream(element.getAnnotations()))
-        .map(annotation -> annotation.annotationType().getSimpleName())
-        .anyMatch(Set.of("JsonIgnore", "JsonValue", "JsonSerialize")::contains);
+  private static boolean isSameKind(Object sent, Object copy, Declared declared) {
+    return switch (sent) {
+      case Set<?> _ when declared == Declared.VARIABLE -> copy instanceof Set;
+      case Collection<?> _ -> copy instanceof Collection;
+      case Map<?, ?> _ -> copy instanceof Map;
+      case Object[] _ -> copy instanceof Object[];
+      default -> copy instanceof Optional;
+    };
   }
 
-  private static boolean isEmpty(@Nullable Object value) {
-    return ObjectUtils.isEmpty(value)
-        || Boolean.FALSE.equals(value)
-        || (value instanceof Number number && number.doubleValue() == 0);
+  private @Nullable String compareAll(
+      Object sent, Collection<?> all, Object copy, Slot at, Declared declared) throws Exception {
+    var copies = Objects.requireNonNull(elementsOf(copy));
+    String found = all.size() == copies.size() ? null : elements(at);
+    var next = copies.iterator();
+    for (var each = all.iterator(); found == null && each.hasNext(); ) {
+      found = compare(each.next(), next.next(), at, declared);
+    }
+    boolean unordered = sent instanceof Map || sent instanceof Set || copy instanceof Set;
+    // Elements that differ only in what is hidden arrive as one.
+    return found != null
+            && unordered
+            && copies.size() <= all.size()
+            && allArrive(all, copies, at, declared)
+        ? null
+        : found;
+  }
+
+  private static String elements(Slot at) {
+    return "another number of elements in " + at.name();
+  }
+
+  private boolean allArrive(Collection<?> all, Collection<?> copies, Slot at, Declared declared)
+      throws Exception {
+    var byHash = new HashMap<Integer, List<@Nullable Object>>();
+    for (var each : copies) {
+      byHash.computeIfAbsent(hash(each, at, HASH_DEPTH), _ -> new ArrayList<>()).add(each);
+    }
+    for (var each : all) {
+      var likely = byHash.getOrDefault(hash(each, at, HASH_DEPTH), List.of());
+      if (!isAmong(each, likely, at, declared) && !isAmong(each, copies, at, declared)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean isAmong(@Nullable Object sent, Collection<?> copies, Slot at, Declared declared)
+      throws Exception {
+    for (var each : copies) {
+      if (compare(sent, each, at, declared) == null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns a number that an element likely shares with its copy, and with few others. */
+  private int hash(@Nullable Object value, Slot at, int depth) throws Exception {
+    if (value == null || depth < 0 || SimpleValues.include(value)) {
+      return SimpleValues.hash(value);
+    }
+    if (value instanceof Map.Entry<?, ?> entry) {
+      return hash(entry.getKey(), at, depth);
+    }
+    var shape = view.shapeOf(value.getClass(), at.property());
+    if (shape.layout().isCustom() || (!shape.isBean() && elementsOf(value) == null)) {
+      return Arrays.hashCode(view.show(value));
+    }
+    int hash = 0;
+    var elements = elementsOf(value);
+    if (elements != null) {
+      for (var each : elements) {
+        hash += hash(each, at, depth - 1);
+      }
+      return hash;
+    }
+    for (var slot : shape.stored()) {
+      if (slot.mask() == Mask.NONE && !slot.isFormatted()) {
+        hash = 31 * hash + hash(orElse(slot, value, null), slot, depth - 1);
+      }
+    }
+    return hash;
   }
 }

@@ -1,29 +1,21 @@
 package io.memberlist.spring.internal.codec;
 
-import static org.springframework.core.annotation.MergedAnnotations.SearchStrategy.TYPE_HIERARCHY;
+import static io.memberlist.spring.internal.codec.JacksonAnnotations.find;
 
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.RecordComponent;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.springframework.core.annotation.AnnotationFilter;
 import org.springframework.core.annotation.MergedAnnotation;
-import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
 
 /**
  * Finds the components of a record that annotations such as {@code @JsonIgnore} hide, so that the
  * record codec omits them too.
- *
- * <p>The similar class {@code HiddenFields} is not reused: it needs Jackson on the class path, and
- * also counts annotations that may hide nothing.
  */
 final class HiddenComponents {
-
-  private static final String JACKSON = "com.fasterxml.jackson.annotation.";
 
   private HiddenComponents() {}
 
@@ -50,7 +42,7 @@ final class HiddenComponents {
     return keyOf(renamed.filter(each -> !each.isEmpty()).orElse(component.getName()));
   }
 
-  private static String keyOf(String name) {
+  static String keyOf(String name) {
     return name.replaceAll("[-_.]", "").toLowerCase(Locale.ROOT);
   }
 
@@ -69,31 +61,6 @@ final class HiddenComponents {
     // If the accessor is written by hand, only the field has the annotations of the component.
     var field = ReflectionUtils.findField(component.getDeclaringRecord(), component.getName());
     return onAccessor.isPresent() || field == null ? onAccessor : find(field, annotation);
-  }
-
-  /** Looks for the annotation by its name, because Jackson may be missing. */
-  private static MergedAnnotation<?> find(AnnotatedElement element, String annotation) {
-    return MergedAnnotations.search(TYPE_HIERARCHY)
-        .withAnnotationFilter(new NotOfJackson())
-        .from(element)
-        .get(JACKSON + annotation);
-  }
-
-  /** Skips what Jackson skips, so that a faulty annotation of another library does no harm. */
-  private static final class NotOfJackson implements AnnotationFilter {
-
-    @Override
-    public boolean matches(Class<?> type) {
-      return matches(type.getName())
-          && Stream.of(type.getAnnotations())
-              .map(each -> each.annotationType().getName())
-              .noneMatch((JACKSON + "JacksonAnnotationsInside")::equals);
-    }
-
-    @Override
-    public boolean matches(String type) {
-      return !type.startsWith(JACKSON);
-    }
   }
 
   private static boolean isTrue(MergedAnnotation<?> annotation, String attribute) {

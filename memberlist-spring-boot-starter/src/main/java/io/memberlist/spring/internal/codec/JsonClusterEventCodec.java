@@ -1,18 +1,19 @@
 package io.memberlist.spring.internal.codec;
 
-import io.memberlist.cluster.internal.codec.TooLargeException;
 import io.memberlist.cluster.internal.codec.UnreadableException;
 import io.memberlist.spring.cluster.ClusterEventCodec;
+import io.memberlist.spring.internal.spi.JsonFailure;
 import io.memberlist.spring.internal.spi.JsonMapping;
-import io.memberlist.spring.internal.spi.UnreadableJsonException;
 import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.function.SingletonSupplier;
@@ -20,36 +21,51 @@ import org.springframework.util.function.SingletonSupplier;
 /** A {@link ClusterEventCodec} that reads and writes JSON, with either major version of Jackson. */
 public final class JsonClusterEventCodec implements ClusterEventCodec {
 
-  private final SingletonSupplier<JsonMapping> standard;
-  private final SingletonSupplier<JsonMapping> own;
-  private final SingletonSupplier<JsonMapping> exact;
-  private final SingletonSupplier<List<JsonMapping>> others;
+  /** Begins the JSON of the exact mapper, so that a receiver tries its own exact mapper first. */
+  private static final byte EXACT = ' ';
 
   /**
-   * Creates a codec that creates each mapper when it first needs it.
+   * The mappers that write what is sent.
+   *
+   * @param own the application's mapper, with its formats
+   * @param others those that only hide
+   */
+  private record Mappers(JsonMapping own, JsonView view, List<JsonView> others) {}
+
+  private final SingletonSupplier<JsonMapping> common;
+  private final SingletonSupplier<JsonMapping> withoutNulls;
+  private final SingletonSupplier<Mappers> mappers;
+
+  /** For the first mapper that reads a payload, those that are tried after it. */
+  private final Map<JsonMapping, List<JsonMapping>> fallbacks = new ConcurrentHashMap<>();
+
+  /**
+   * Creates a codec that creates its mappers when it first needs them.
    *
    * @param standard creates the mapper that is configured identically in all applications
-   * @param beans provides the application's mapper
+   * @param beans provides the application's mappers
    */
   public JsonClusterEventCodec(Supplier<JsonMapping> standard, BeanFactory beans) {
-    this.standard = SingletonSupplier.of(standard);
-    own = SingletonSupplier.of(() -> standard().ofApplication(beans));
-    exact = SingletonSupplier.of(() -> own().equals(standard()) ? own() : own().exact(standard()));
-    others =
-        SingletonSupplier.of(
-            () -> Stream.concat(Stream.of(standard()), own().renamed().stream()).toList());
+    var base = SingletonSupplier.of(standard);
+    common = SingletonSupplier.of(() -> base.obtain().complete());
+    withoutNulls = SingletonSupplier.of(() -> common.obtain().withoutNulls());
+    mappers = SingletonSupplier.of(() -> find(base.obtain(), common.obtain(), beans));
   }
 
-  JsonMapping standard() {
-    return standard.obtain();
+  private static Mappers find(JsonMapping standard, JsonMapping common, BeanFactory beans) {
+    var found = standard.ofApplication(beans);
+    var own = found.size() == 1 ? found.getFirst() : standard;
+    var others = new ArrayList<>(OtherMappers.ofJackson2(beans, standard));
+    others.addAll(OtherMappers.of(found.size() > 1 ? found : List.of(), common));
+    return new Mappers(own, new JsonView(common, own.exact(common)), others);
   }
 
-  JsonMapping own() {
-    return own.obtain();
+  JsonView view() {
+    return mappers.obtain().view;
   }
 
-  JsonMapping exact() {
-    return exact.obtain();
+  List<JsonView> others() {
+    return mappers.obtain().others;
   }
 
   @Override
@@ -65,18 +81,33 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
   /** Writes the application's own JSON. */
   @Override
   public byte[] write(Object event) {
-    return writeOwn(event, event.getClass(), Integer.MAX_VALUE);
-  }
-
-  byte[] writeOwn(Object value, Type type, int maxBytes) {
     try {
-      return write(own(), value, type, maxBytes);
-    } catch (TooLargeException e) {
-      throw e;
+      return write(mappers.obtain().own, event, event.getClass(), Integer.MAX_VALUE);
     } catch (RuntimeException _) {
       // The application's mapper may lack a module, such as that for times in Jackson 2.
-      return write(exact(), value, type, maxBytes);
+      return view().show(event);
     }
+  }
+
+  Payload common(byte[] body) {
+    return new Payload(name(), body, true);
+  }
+
+  Payload writeCommon(Object value, Type type, int maxBytes) {
+    return common(write(common.obtain(), value, type, maxBytes));
+  }
+
+  Payload writeWithoutNulls(Object value, Type type, int maxBytes) {
+    return common(write(withoutNulls.obtain(), value, type, maxBytes));
+  }
+
+  Payload writeOwn(Object value, Type type, int maxBytes) {
+    return new Payload(name(), write(mappers.obtain().own, value, type, maxBytes), false);
+  }
+
+  Payload exact(byte[] shown) {
+    return new Payload(
+        name(), ByteBuffer.allocate(1 + shown.length).put(EXACT).put(shown).array(), false);
   }
 
   static byte[] write(JsonMapping mapper, Object value, Type type, int maxBytes) {
@@ -91,7 +122,7 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
   Object read(Payload payload, Type type) {
     if (payload.common()) {
       try {
-        return read(standard(), payload.body(), type);
+        return read(common.obtain(), payload.body(), type);
       } catch (RuntimeException _) {
         // The class of this application may need its mapper.
       }
@@ -105,11 +136,12 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
    * another must know them all.
    */
   private Object readOwn(byte[] body, Type type) {
-    var best = tryToRead(own(), body, type);
+    var first = body.length > 0 && body[0] == EXACT ? view().exact : mappers.obtain().own;
+    var best = tryToRead(first, body, type);
     if (best != null && best.unknownNames == 0) {
       return best.value;
     }
-    for (var mapper : others.obtain()) {
+    for (var mapper : fallbacks.computeIfAbsent(first, this::fallbacksOf)) {
       var next = tryToRead(mapper, body, type);
       if (next != null && next.unknownNames == 0) {
         return next.value;
@@ -118,7 +150,14 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
         best = next;
       }
     }
-    return best != null ? best.value : read(own(), body, type);
+    return best != null ? best.value : read(first, body, type);
+  }
+
+  private List<JsonMapping> fallbacksOf(JsonMapping first) {
+    var all = new ArrayList<>(List.of(common.obtain()));
+    all.addAll(first.renamed());
+    all.add(first.equals(view().exact) ? mappers.obtain().own : view().exact);
+    return all;
   }
 
   /** A value, and how many names of its JSON are missing when its mapper writes it again. */
@@ -146,7 +185,7 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
 
   private Set<Object> namesIn(byte[] json) {
     var names = new HashSet<Object>();
-    collectNames(standard().read(json, Object.class), names);
+    collectNames(view().dataOf(json), names);
     return names;
   }
 
@@ -163,7 +202,7 @@ public final class JsonClusterEventCodec implements ClusterEventCodec {
     Object value;
     try {
       value = mapper.read(body, type);
-    } catch (UnreadableJsonException e) {
+    } catch (JsonFailure e) {
       throw new UnreadableException(String.valueOf(e.getMessage()));
     }
     if (value == null) {

@@ -1,36 +1,72 @@
 package io.memberlist.spring.internal.codec;
 
 import io.memberlist.cluster.internal.codec.TooLargeException;
+import io.memberlist.cluster.internal.codec.UnreadableException;
 import io.memberlist.spring.cluster.ClusterEventCodec;
+import io.memberlist.spring.internal.spi.JsonFailure;
+import java.lang.reflect.Type;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
+import org.springframework.util.function.SingletonSupplier;
 
-/** Writes the events, requests or answers of one type. */
+/**
+ * Writes the events, requests or answers of one type, by one rule:
+ *
+ * <ol>
+ *   <li>A value arrives with the values and classes that were sent, except for what the
+ *       application's JSON hides or masks.
+ *   <li>A value of a {@linkplain Plainness#PLAIN plain} type is written once.
+ *   <li>Any other is read back as a receiver would read it. The first {@linkplain #formsOf form}
+ *       whose copy has no {@linkplain Differences difference} is sent. If there is none, the call
+ *       throws.
+ * </ol>
+ *
+ * <p>A codec of the application is trusted.
+ */
 public final class PayloadWriter {
 
+  private static final String REMEDY =
+      "Use records, or classes with getters that Jackson can create and fill. Declare each field"
+          + " with the class of its values, or give its class @JsonTypeInfo and @JsonSubTypes. Give"
+          + " a serializer its deserializer. Put @JsonIgnore on what should stay local, and let"
+          + " the constructor accept that it is empty";
+
+  private final String subject;
   private final ResolvableType type;
   private final ClusterEventCodec codec;
+  private final PayloadReader reader;
 
-  /** Decides what may be shown, or is null if the codec alone decides. */
+  /** Decides what is shown, or is null if the codec alone decides. */
   private final @Nullable JsonClusterEventCodec json;
 
-  private final ReadBackCheck check;
+  private final SingletonSupplier<Plainness> plainness;
 
-  /** By the class of the value, since an answer may be of a subclass. */
-  private final Map<Class<?>, JsonForm> forms = new ConcurrentHashMap<>();
+  /** The {@link OtherMappers} that may hide something of this type. */
+  private final SingletonSupplier<List<JsonView>> others;
 
   private PayloadWriter(
-      String subject,
-      ResolvableType type,
-      ClusterEventCodec codec,
-      @Nullable JsonClusterEventCodec json) {
+      String subject, ResolvableType type, ClusterEventCodec codec, List<ClusterEventCodec> all) {
+    this.subject = subject;
     this.type = type;
     this.codec = codec;
-    this.json = json;
-    check = new ReadBackCheck(subject, type.toClass());
+    var found = first(JsonClusterEventCodec.class, all);
+    var records = first(RecordClusterEventCodec.class, all);
+    json = found;
+    reader = new PayloadReader(type, found == null ? List.of(codec) : List.of(codec, found));
+    plainness = SingletonSupplier.of(() -> Plainness.of(type, found == null ? null : found.view()));
+    others =
+        SingletonSupplier.of(() ->
+            (found != null
+                    ? found.others()
+                    : records != null ? records.others() : List.<JsonView>of())
+                .stream().filter(each -> Plainness.of(type, each) == Plainness.UNKNOWN).toList());
+  }
+
+  private static <T> @Nullable T first(Class<T> kind, List<ClusterEventCodec> codecs) {
+    return codecs.stream().filter(kind::isInstance).map(kind::cast).findFirst().orElse(null);
   }
 
   /**
@@ -41,8 +77,7 @@ public final class PayloadWriter {
   public static PayloadWriter of(String subject, Class<?> type, List<ClusterEventCodec> codecs) {
     for (var codec : codecs) {
       if (codec.supports(type)) {
-        var json = codec instanceof JsonClusterEventCodec itself ? itself : null;
-        return new PayloadWriter(subject, ResolvableType.forClass(type), codec, json);
+        return new PayloadWriter(subject, ResolvableType.forClass(type), codec, codecs);
       }
     }
     throw new IllegalArgumentException(
@@ -57,52 +92,112 @@ public final class PayloadWriter {
    */
   public static PayloadWriter ofValue(
       String subject, ResolvableType type, List<ClusterEventCodec> codecs) {
-    var json =
-        codecs.stream()
-            .filter(JsonClusterEventCodec.class::isInstance)
-            .map(JsonClusterEventCodec.class::cast)
-            .findFirst();
-    return new PayloadWriter(subject, type, new RecordClusterEventCodec(), json.orElse(null));
+    return new PayloadWriter(subject, type, new RecordClusterEventCodec(), codecs);
   }
 
   /**
    * Writes a value.
    *
    * @throws TooLargeException if the body would take more than {@code maxBytes}
-   * @throws IllegalArgumentException if the receivers would get a different value
+   * @throws IllegalArgumentException if the receivers would not get it as the rule says
    */
   public Payload write(Object value, int maxBytes) {
-    if (codec instanceof RecordClusterEventCodec records) {
-      return writeRecords(records, value, maxBytes);
-    }
-    if (json == null) {
+    if (!(codec instanceof JsonClusterEventCodec || codec instanceof RecordClusterEventCodec)) {
       return new Payload(
           codec.name(), TooLargeException.check(codec.write(value), maxBytes), false);
     }
-    var form = forms.get(value.getClass());
-    if (form == null) {
-      form = new JsonForm(json, ResolvableType.forType(value.getClass()));
-      forms.put(value.getClass(), form);
+    try {
+      var visible = value;
+      for (var each : others.obtain()) {
+        visible = hide(new ShownValue(each, visible, typeOf(visible), maxBytes));
+      }
+      return plainness.obtain() == Plainness.PLAIN
+          ? writeAsItIs(visible, maxBytes)
+          : writeChecked(visible, maxBytes);
+    } catch (TooLargeException e) {
+      throw e;
+    } catch (Exception | StackOverflowError e) {
+      var problem = e instanceof JsonFailure ? e : UnreadableException.of(e);
+      throw new IllegalArgumentException(
+          "%s cannot be sent as %s, because the others would not get it as it is: %s. %s"
+              .formatted(subject, type, problem.getMessage(), REMEDY));
     }
-    var written = form.write(value, maxBytes);
-    TooLargeException.check(written.payload().body(), maxBytes);
-    check.check(json, value, written, form.plainness.isPlain());
-    return written.payload();
   }
 
-  private Payload writeRecords(RecordClusterEventCodec records, Object value, int maxBytes) {
-    var body = BoundedBytes.of(maxBytes, out -> records.write(value, out));
-    var mappers = json;
-    if (mappers != null) {
-      var form = forms.computeIfAbsent(type.toClass(), any -> new JsonForm(mappers, type));
-      if (!form.plainness.isStandard() || form.plainness.isMasked()) {
-        var visible = form.shownCopy(value);
-        if (visible == null) {
-          return form.own(value, maxBytes);
-        }
-        body = BoundedBytes.of(maxBytes, out -> records.write(visible, out));
+  /** An answer may be of a subclass, whose fields must not be dropped unnoticed. */
+  private Type typeOf(Object value) {
+    return codec instanceof JsonClusterEventCodec ? value.getClass() : type.getType();
+  }
+
+  private static Object hide(ShownValue shown) throws Exception {
+    if (shown.hidesNothing()) {
+      return shown.value;
+    }
+    check(shown, shown.visible());
+    return shown.visible();
+  }
+
+  private Payload writeAsItIs(Object value, int maxBytes) {
+    return codec instanceof RecordClusterEventCodec records
+        ? new Payload(
+            records.name(), BoundedBytes.of(maxBytes, out -> records.write(value, out)), false)
+        : ((JsonClusterEventCodec) codec).writeCommon(value, typeOf(value), maxBytes);
+  }
+
+  private Payload writeChecked(Object value, int maxBytes) throws Exception {
+    boolean annotated = plainness.obtain() == Plainness.ANNOTATED;
+    if (json == null || (annotated && codec instanceof RecordClusterEventCodec)) {
+      var payload = writeAsItIs(value, maxBytes);
+      var unused = reader.read(payload); // This codec is exact, but a constructor may refuse.
+      return payload;
+    }
+    var shown = new ShownValue(json.view(), value, typeOf(value), maxBytes);
+    Exception first = null;
+    for (var form : formsOf(shown, json, annotated, maxBytes)) {
+      try {
+        var payload = form.get();
+        TooLargeException.check(payload.body(), maxBytes);
+        check(shown, reader.read(payload));
+        return payload;
+      } catch (TooLargeException e) {
+        throw e;
+      } catch (Exception e) {
+        first = first != null ? first : e;
       }
     }
-    return new Payload(records.name(), body, false);
+    throw Objects.requireNonNull(first);
+  }
+
+  /**
+   * Returns the forms of a value, the one that most applications read first. None has anything that
+   * the application's JSON hides.
+   */
+  private List<Supplier<Payload>> formsOf(
+      ShownValue shown, JsonClusterEventCodec json, boolean annotated, int maxBytes) {
+    var written = typeOf(shown.value);
+    return List.of(
+        // The common JSON, or the record codec's bytes.
+        () -> {
+          if (annotated) {
+            return writeAsItIs(shown.value, maxBytes);
+          }
+          return codec == json && shown.isCommon()
+              ? json.common(shown.json())
+              : writeAsItIs(shown.visible(), maxBytes);
+        },
+        // The common JSON for a class whose setters refuse or replace null.
+        () ->
+            json.writeWithoutNulls(
+                shown.isCommon() ? shown.value : shown.visible(), written, maxBytes),
+        // For a class that needs the application's mapper: its JSON with formats, and without.
+        () -> json.writeOwn(shown.value, written, maxBytes),
+        () -> json.exact(shown.json()));
+  }
+
+  private static void check(ShownValue shown, Object copy) throws Exception {
+    var difference = Differences.first(shown, copy);
+    if (difference != null) {
+      throw new UnreadableException(difference);
+    }
   }
 }

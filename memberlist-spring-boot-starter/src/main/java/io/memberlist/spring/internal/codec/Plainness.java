@@ -1,109 +1,98 @@
 package io.memberlist.spring.internal.codec;
 
-import static org.springframework.core.annotation.MergedAnnotations.SearchStrategy.TYPE_HIERARCHY;
-
+import io.memberlist.spring.internal.spi.FormattedValues;
+import io.memberlist.spring.internal.spi.Layout.Mask;
+import io.memberlist.spring.internal.spi.Layout.Property;
 import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Field;
-import java.lang.reflect.Member;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
-import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /** What the declaration of a type says about all its values, which saves work on each of them. */
-final class Plainness {
+enum Plainness {
+  /**
+   * Records, collections and simple values, without Jackson's annotations, further getters, or
+   * anything of the mapper's own but formats. Nothing is hidden, and every value arrives equal.
+   */
+  PLAIN,
 
-  /** The annotations that may hide data, and that only Jackson can apply. */
-  private static final Set<String> MASKS =
-      Set.of(
-          "JsonSerialize", "JsonValue", "JsonFilter", "JsonBackReference", "JsonIdentityReference");
+  /** The same, but with annotations that mask nothing. The mapper hides only what they hide. */
+  ANNOTATED,
 
-  private final JsonClusterEventCodec json;
-  private final RecordClusterEventCodec records = new RecordClusterEventCodec();
-  private final Set<Class<?>> visited = new HashSet<>();
-  private boolean plain = true;
-  private boolean customized;
-  private boolean masked;
+  /** Only its JSON tells what a value hides. */
+  UNKNOWN;
 
-  Plainness(JsonClusterEventCodec json, ResolvableType type) {
-    this.json = json;
+  /** Decides for one mapper of the application, or for none. */
+  static Plainness of(ResolvableType type, @Nullable JsonView view) {
     try {
-      if (records.supportsValue(type)) {
-        visit(type);
-      } else {
-        visitMembers(type.toClass());
+      if (!new RecordClusterEventCodec().supportsValue(type)
+          || (view != null && isCustomized(type, view, null, null))) {
+        return UNKNOWN;
       }
     } catch (RuntimeException _) {
-      plain = false; // A mapper cannot write the type, as writing will show.
+      return UNKNOWN; // A mapper cannot write the type, as writing will show.
     }
+    return isAnnotated(type) ? ANNOTATED : PLAIN;
   }
 
-  /** Returns whether all fields are simple values, or records and collections of such. */
-  boolean isPlain() {
-    return plain;
-  }
-
-  /** Returns whether the application's mapper shows of each value what the standard mapper does. */
-  boolean isStandard() {
-    return plain && !customized;
-  }
-
-  /** Returns whether an annotation in the classes themselves may mask a value. */
-  boolean isMasked() {
-    return masked;
-  }
-
-  private void visit(ResolvableType type) {
-    plain &= records.supportsValue(type);
-    if (!plain) {
-      return;
+  /** Compares the two mappers. The record codec supports no recursive type, so this ends. */
+  private static boolean isCustomized(
+      ResolvableType type, JsonView view, @Nullable Property holder, @Nullable Property inCommon) {
+    var raw = ClassUtils.resolvePrimitiveIfNecessary(type.toClass());
+    if (FormattedValues.include(raw)) {
+      return false;
     }
-    var raw = type.toClass();
-    if (raw.isRecord()) {
-      visitMembers(raw);
-      return;
+    var own = view.exact.layout(raw, holder);
+    var common = view.common.layout(raw, inCommon);
+    if (!raw.isRecord()) {
+      return own.serializer() != common.serializer()
+          || partsOf(type).anyMatch(each -> isCustomized(each, view, holder, inCommon));
     }
-    if (visited.add(raw)) {
-      var boxed = ClassUtils.resolvePrimitiveIfNecessary(raw);
-      customized |= !json.standard().layout(boxed).equals(json.own().layout(boxed));
+    var shown = own.properties();
+    var commonly = common.properties();
+    if (shown == null || commonly == null || shown.size() != commonly.size()) {
+      return true;
     }
-    if (raw.isArray()) {
-      visit(type.getComponentType());
-    }
-    for (var argument : type.getGenerics()) {
-      visit(argument);
-    }
-  }
-
-  private void visitMembers(Class<?> type) {
-    if (!visited.add(type)) {
-      return;
-    }
-    var layout = json.standard().layout(type);
-    customized |= !layout.equals(json.own().layout(type));
-    noteMasks(type);
-    ReflectionUtils.doWithLocalMethods(type, this::noteMasks);
-    var members = new ArrayList<Member>(layout.members());
-    ReflectionUtils.doWithFields(
-        type, members::add, each -> !Modifier.isStatic(each.getModifiers()));
-    for (var member : members) {
-      if (member instanceof Field field) {
-        noteMasks(field);
-        visit(ResolvableType.forField(field, type));
-      } else {
-        visit(ResolvableType.forMethodReturnType((Method) member, type));
+    var accessors = Stream.of(raw.getRecordComponents()).map(it -> it.getAccessor()).toList();
+    for (var each : shown) {
+      var same = commonly.stream().filter(it -> it.member().equals(each.member())).findAny();
+      if (same.isEmpty()
+          || each.mask() != Mask.NONE
+          || !(each.member() instanceof Method getter && accessors.contains(getter))
+          || isCustomized(ResolvableType.forMethodReturnType(getter), view, each, same.get())) {
+        return true;
       }
     }
+    return false;
   }
 
-  private void noteMasks(AnnotatedElement element) {
-    masked |=
-        MergedAnnotations.from(element, TYPE_HIERARCHY).stream()
-            .anyMatch(each -> MASKS.contains(each.getType().getSimpleName()));
+  private static boolean isAnnotated(ResolvableType type) {
+    var raw = type.toClass();
+    if (raw.isRecord() || raw.isEnum()) {
+      var elements = new ArrayList<AnnotatedElement>(List.of(raw));
+      elements.addAll(List.of(raw.getDeclaredFields()));
+      elements.addAll(List.of(raw.getDeclaredMethods()));
+      for (var constructor : raw.getDeclaredConstructors()) {
+        elements.add(constructor);
+        elements.addAll(List.of(constructor.getParameters()));
+      }
+      if (elements.stream().anyMatch(JacksonAnnotations::anyOn)) {
+        return true;
+      }
+    }
+    return partsOf(type).anyMatch(Plainness::isAnnotated);
+  }
+
+  private static Stream<ResolvableType> partsOf(ResolvableType type) {
+    var raw = type.toClass();
+    if (raw.isRecord()) {
+      return Stream.of(raw.getRecordComponents())
+          .map(each -> ResolvableType.forMethodReturnType(each.getAccessor()));
+    }
+    return raw.isArray() ? Stream.of(type.getComponentType()) : Stream.of(type.getGenerics());
   }
 }

@@ -22,17 +22,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessagePacker;
 import org.msgpack.core.MessageUnpacker;
 import org.msgpack.value.ValueType;
+import org.springframework.beans.BeanInstantiationException;
 import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.NumberUtils;
 import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * A MessagePack codec for applications without Jackson. Supports records of primitives, the JDK's
@@ -48,10 +53,24 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
   private static final MessagePack.PackerConfig PACKERS =
       new MessagePack.PackerConfig().withBufferSize(512);
 
-  private final Map<Class<?>, Shape> shapes = new ConcurrentHashMap<>();
+  private final Map<Class<?>, Components> known = new ConcurrentHashMap<>();
+
+  private final Supplier<List<JsonView>> others;
 
   /** Creates a codec. */
-  public RecordClusterEventCodec() {}
+  public RecordClusterEventCodec() {
+    others = List::of;
+  }
+
+  /** Creates the codec of an application on Spring Boot 4 that has only Jackson 2. */
+  public RecordClusterEventCodec(BeanFactory beans) {
+    others = SingletonSupplier.of(() -> OtherMappers.ofJackson2(beans, null));
+  }
+
+  /** Returns the mappers that may hide something before this codec writes it. */
+  List<JsonView> others() {
+    return others.get();
+  }
 
   @Override
   public String name() {
@@ -82,15 +101,15 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
           && supports(type.getGeneric(1), outer);
     }
     if (raw.isRecord() && outer.add(raw)) {
-      boolean all = shape(raw).types.stream().allMatch(each -> supports(each, outer));
+      boolean all = componentsOf(raw).types.stream().allMatch(each -> supports(each, outer));
       outer.remove(raw);
       return all;
     }
     return raw == Float.class || raw == Double.class || TextValues.supports(raw);
   }
 
-  private Shape shape(Class<?> type) {
-    return shapes.computeIfAbsent(type, Shape::of);
+  private Components componentsOf(Class<?> type) {
+    return known.computeIfAbsent(type, Components::of);
   }
 
   @Override
@@ -136,7 +155,10 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
     } else if (value instanceof Map<?, ?> map) {
       packer.packMapHeader(map.size());
       for (var entry : map.entrySet()) {
-        packer.packString(entry.getKey() == null ? "null" : TextValues.write(entry.getKey()));
+        if (entry.getKey() == null) {
+          throw new UnreadableException("null as the key of a map");
+        }
+        packer.packString(TextValues.write(entry.getKey()));
         write(packer, entry.getValue(), hidden);
       }
     } else if (value instanceof Record) {
@@ -149,7 +171,7 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
   /** Writes the components that are neither null nor hidden, by name. */
   private void writeRecord(MessagePacker packer, Object record, Predicate<String> hidden)
       throws IOException {
-    var components = shape(record.getClass()).shown;
+    var components = componentsOf(record.getClass()).shown;
     var values = new @Nullable Object[components.size()];
     int count = 0;
     for (int i = 0; i < values.length; i++) {
@@ -161,8 +183,13 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
     packer.packMapHeader(count);
     for (int i = 0; i < values.length; i++) {
       if (values[i] != null) {
-        packer.packString(components.get(i).accessor.getName());
-        write(packer, values[i], components.get(i).hiddenWithin);
+        var name = components.get(i).accessor.getName();
+        try {
+          write(packer.packString(name), values[i], components.get(i).hiddenWithin);
+        } catch (UnreadableException e) {
+          throw new UnreadableException(
+              "%s in %s.%s".formatted(e.getMessage(), record.getClass().getSimpleName(), name));
+        }
       }
     }
   }
@@ -266,19 +293,26 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
    * optional.
    */
   private Object readRecord(MessageUnpacker unpacker, Class<?> type, int limit) throws IOException {
-    var shape = shape(type);
-    var values = new @Nullable Object[shape.names.size()];
+    var components = componentsOf(type);
+    var values = new @Nullable Object[components.names.size()];
     Arrays.setAll(
-        values, i -> shape.types.get(i).toClass() == Optional.class ? Optional.empty() : null);
+        values, i -> components.types.get(i).toClass() == Optional.class ? Optional.empty() : null);
     for (int left = unpacker.unpackMapHeader(); left > 0; left--) {
-      int position = shape.names.indexOf(unpacker.unpackString());
+      int position = components.names.indexOf(unpacker.unpackString());
       if (position < 0) {
         skip(unpacker);
       } else {
-        values[position] = read(unpacker, shape.types.get(position), limit);
+        values[position] = read(unpacker, components.types.get(position), limit);
       }
     }
-    return BeanUtils.instantiateClass(shape.constructor, values);
+    try {
+      return BeanUtils.instantiateClass(components.constructor, values);
+    } catch (BeanInstantiationException _) {
+      var empty = IntStream.range(0, values.length).filter(i -> values[i] == null);
+      throw new UnreadableException(
+          "the constructor of %s refuses its values, of which %s are empty"
+              .formatted(type.getSimpleName(), empty.mapToObj(components.names::get).toList()));
+    }
   }
 
   /**
@@ -308,15 +342,15 @@ public final class RecordClusterEventCodec implements ClusterEventCodec {
   }
 
   /** A record's constructor and components, cached because reflection is slow. */
-  private record Shape(
+  private record Components(
       Constructor<?> constructor,
       List<Shown> shown,
       List<String> names,
       List<ResolvableType> types) {
 
-    static Shape of(Class<?> type) {
+    static Components of(Class<?> type) {
       var components = List.of(type.getRecordComponents());
-      return new Shape(
+      return new Components(
           BeanUtils.getResolvableConstructor(type),
           components.stream()
               .filter(each -> !HiddenComponents.isHidden(each))

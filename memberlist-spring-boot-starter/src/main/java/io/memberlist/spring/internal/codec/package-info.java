@@ -1,6 +1,6 @@
 /**
- * Turns events, requests and answers into bytes and back. Start at {@code PayloadWriter} and {@code
- * PayloadReader}; {@code JsonForm} says which JSON is sent.
+ * Turns events, requests and answers into bytes and back. Start at {@code PayloadWriter}, which
+ * states the rule, and at {@code PayloadReader}.
  */
 @NullMarked
 package io.memberlist.spring.internal.codec;

@@ -84,6 +84,15 @@ public final class MemberlistClusterEventsAutoConfiguration {
     return new JsonClusterEventCodec(Jackson2Mapping::standard, beans);
   }
 
+  /** Creates the codec for Spring Boot 4 with Jackson 2 alone, whose mapper only hides. */
+  @Bean("memberlistJacksonClusterEventCodec")
+  @Lazy
+  @ConditionalOnClass(name = "com.fasterxml.jackson.databind.ObjectMapper")
+  @ConditionalOnMissingClass({"tools.jackson.databind.json.JsonMapper", ONLY_IN_BOOT_3})
+  ClusterEventCodec memberlistRecordClusterEventCodec(BeanFactory beans) {
+    return new RecordClusterEventCodec(beans);
+  }
+
   @Bean
   @ConditionalOnMissingBean(ClusterEventPublisher.class)
   ClusterEvents memberlistClusterEvents(

@@ -1,10 +1,12 @@
 package io.memberlist.spring.internal.json;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.memberlist.spring.internal.spi.FormattedValues;
+import java.sql.Timestamp;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
+import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectMapper;
@@ -18,23 +20,21 @@ import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.NopAnnotationIntrospector;
 import tools.jackson.databind.module.SimpleModule;
-import tools.jackson.databind.ser.std.NullSerializer;
 import tools.jackson.databind.ser.std.StdScalarSerializer;
 import tools.jackson.databind.util.ClassUtil;
 
 /**
- * Leaves {@link FormattedValues}, nulls and the reading of strings to the standard mapper, so that
- * no format of the application changes a value.
+ * Leaves {@link FormattedValues} and the reading of strings to the common mapper, so that no format
+ * of the application changes a value.
  */
 final class ExactModule extends SimpleModule {
   private static final long serialVersionUID = 1L;
 
-  private final ObjectMapper standard;
+  private final ObjectMapper common;
 
-  ExactModule(ObjectMapper standard) {
+  ExactModule(ObjectMapper common) {
     super(ExactModule.class.getName());
-    this.standard = standard;
-    setDefaultNullValueSerializer(NullSerializer.instance);
+    this.common = common;
   }
 
   @Override
@@ -50,17 +50,7 @@ final class ExactModule extends SimpleModule {
     @Override
     public @Nullable Object findSerializer(MapperConfig<?> config, Annotated type) {
       return type instanceof AnnotatedClass && FormattedValues.include(type.getRawType())
-          ? new Writer(standard.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE))
-          : null;
-    }
-
-    /** A value that is only kept out of the application's input is shown, so the copy needs it. */
-    @Override
-    public JsonProperty.@Nullable Access findPropertyAccess(
-        MapperConfig<?> config, Annotated member) {
-      var property = member.getAnnotation(JsonProperty.class);
-      return property != null && property.access() == JsonProperty.Access.READ_ONLY
-          ? JsonProperty.Access.READ_WRITE
+          ? new Writer(common.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE))
           : null;
     }
 
@@ -68,17 +58,17 @@ final class ExactModule extends SimpleModule {
     public @Nullable Object findDeserializer(MapperConfig<?> config, Annotated type) {
       var raw = type.getRawType();
       return type instanceof AnnotatedClass && (raw == String.class || FormattedValues.include(raw))
-          ? new Reader(raw, standard.readerFor(raw))
+          ? new Reader(raw, common.readerFor(raw))
           : null;
     }
   }
 
   private static final class Writer extends StdScalarSerializer<Object> {
-    private final ObjectWriter standard;
+    private final ObjectWriter common;
 
-    Writer(ObjectWriter standard) {
+    Writer(ObjectWriter common) {
       super(Object.class);
-      this.standard = standard;
+      this.common = common;
     }
 
     @Override
@@ -86,22 +76,31 @@ final class ExactModule extends SimpleModule {
       if (value instanceof Integer || value instanceof Long) {
         json.writeNumber(((Number) value).longValue()); // the same, without a context for each
       } else {
-        standard.writeValue(json, value);
+        common.writeValue(json, FormattedValues.withNanos(value));
       }
     }
   }
 
   private static final class Reader extends StdScalarDeserializer<Object> {
-    private final ObjectReader standard;
+    private final ObjectReader common;
 
-    Reader(Class<?> type, ObjectReader standard) {
+    Reader(Class<?> type, ObjectReader common) {
       super(type);
-      this.standard = standard.without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+      this.common = common.without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    }
+
+    /** Jackson describes {@code Long} as {@code long}, whose null would become 0. */
+    @Override
+    public Reader createContextual(DeserializationContext context, BeanProperty property) {
+      var type = context.getContextualType();
+      return type == null ? this : new Reader(type.getRawClass(), common);
     }
 
     @Override
     public Object deserialize(JsonParser json, DeserializationContext context) {
-      return standard.readValue(json);
+      return FormattedValues.isTimestamp(handledType())
+          ? Timestamp.from(Instant.parse(json.getString()))
+          : common.readValue(json);
     }
 
     @Override

@@ -1,26 +1,24 @@
 package io.memberlist.spring.internal.json;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import io.memberlist.spring.internal.spi.FormattedValues;
+import io.memberlist.spring.internal.spi.JsonFailure;
 import io.memberlist.spring.internal.spi.JsonMapping;
-import io.memberlist.spring.internal.spi.NodeJson;
-import io.memberlist.spring.internal.spi.UnreadableJsonException;
+import io.memberlist.spring.internal.spi.Layout;
 import java.io.OutputStream;
-import java.lang.reflect.Member;
 import java.lang.reflect.Type;
 import java.time.ZonedDateTime;
-import java.util.Arrays;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.util.JsonpCharacterEscapes;
+import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectReader;
@@ -29,11 +27,14 @@ import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.introspect.MixInResolver;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import tools.jackson.databind.ser.BeanPropertyWriter;
-import tools.jackson.databind.util.ClassUtil;
+import tools.jackson.databind.ser.bean.BeanSerializerBase;
+import tools.jackson.databind.ser.std.ToEmptyObjectSerializer;
 
 /** Reads and writes JSON with Jackson 3. {@code Jackson2Mapping} is its twin. */
 public final class Jackson3Mapping implements JsonMapping {
@@ -45,7 +46,15 @@ public final class Jackson3Mapping implements JsonMapping {
 
   private final Map<Type, ObjectWriter> writers = new ConcurrentHashMap<>();
 
+  private final boolean escapes;
+
   private Jackson3Mapping(JsonMapper.Builder builder) {
+    this(builder, true);
+  }
+
+  /** Unless it {@code escapes}, it ignores the application's {@code CharacterEscapes}. */
+  private Jackson3Mapping(JsonMapper.Builder builder, boolean escapes) {
+    this.escapes = escapes;
     mapper =
         builder
             .addModule(new PayloadModule())
@@ -72,9 +81,12 @@ public final class Jackson3Mapping implements JsonMapping {
   }
 
   @Override
-  public JsonMapping ofApplication(BeanFactory beans) {
-    var own = beans.getBeanProvider(JsonMapper.class).getIfUnique();
-    return own == null ? this : new Jackson3Mapping(rebuild(own));
+  public List<JsonMapping> ofApplication(BeanFactory beans) {
+    var mappers = beans.getBeanProvider(JsonMapper.class);
+    var primary = mappers.getIfUnique();
+    return (primary != null ? Stream.of(primary) : mappers.stream())
+        .<JsonMapping>map(each -> new Jackson3Mapping(rebuild(each)))
+        .toList();
   }
 
   /** {@code rebuild()} alone loses what a builder was told after its first {@code build()}. */
@@ -107,20 +119,55 @@ public final class Jackson3Mapping implements JsonMapping {
   }
 
   @Override
-  public JsonMapping exact(JsonMapping standard) {
-    var model = ((Jackson3Mapping) standard).mapper;
-    var builder =
-        rebuild(mapper)
-            .addModule(new ExactModule(model))
-            .enable(MapperFeature.DETECT_PARAMETER_NAMES)
-            .changeDefaultPropertyInclusion(any -> JsonInclude.Value.empty());
+  public JsonMapping complete() {
+    return new Jackson3Mapping(complete(true), false);
+  }
+
+  private JsonMapper.Builder complete(boolean unwraps) {
+    var annotations = mapper.serializationConfig().getAnnotationIntrospector();
+    return rebuild(mapper)
+        .annotationIntrospector(new CompleteIntrospector(annotations, unwraps))
+        .addModule(new CompleteModule())
+        .enable(MapperFeature.DETECT_PARAMETER_NAMES, MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
+        .changeDefaultVisibility(all -> all.withCreatorVisibility(Visibility.ANY))
+        .changeDefaultPropertyInclusion(any -> JsonInclude.Value.empty())
+        .enable(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+        .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+        .nodeFactory(new CompleteModule.Decimals());
+  }
+
+  @Override
+  public JsonMapping exact(JsonMapping common) {
+    var model = ((Jackson3Mapping) common).mapper;
+    var builder = complete(false).addModule(new ExactModule(model));
+    for (var feature : EnumFeature.values()) {
+      builder.configure(feature, model.serializationConfig().isEnabled(feature));
+    }
     for (var feature : SerializationFeature.values()) {
       builder.configure(feature, model.isEnabled(feature));
     }
     for (var feature : DeserializationFeature.values()) {
       builder.configure(feature, model.isEnabled(feature));
     }
-    return new Jackson3Mapping(builder);
+    return new Jackson3Mapping(builder, false);
+  }
+
+  @Override
+  public JsonMapping withoutNulls() {
+    return new Jackson3Mapping(
+        rebuild(mapper)
+            .changeDefaultPropertyInclusion(
+                all -> all.withValueInclusion(JsonInclude.Include.NON_NULL)));
+  }
+
+  @Override
+  public JsonMapping untyped() {
+    return new Jackson3Mapping(rebuild(mapper).deactivateDefaultTyping());
+  }
+
+  @Override
+  public boolean isTyped() {
+    return mapper.serializationConfig().getDefaultTyper(mapper.constructType(Object.class)) != null;
   }
 
   @Override
@@ -135,65 +182,56 @@ public final class Jackson3Mapping implements JsonMapping {
   }
 
   @Override
+  public Layout layout(Class<?> type, Layout.@Nullable Property holder) {
+    var visitor = new JsonFormatVisitorWrapper.Base(); // the public way to a context
+    mapper.acceptJsonFormatVisitor(Object.class, visitor);
+    var within = holder == null ? null : (BeanProperty) holder.writer();
+    var serializer = visitor.getContext().findPrimaryPropertySerializer(type, within);
+    boolean bean =
+        serializer instanceof BeanSerializerBase || serializer instanceof ToEmptyObjectSerializer;
+    if (!bean || !Layout.isOfJackson(serializer.getClass())) {
+      return new Layout(serializer.getClass(), null);
+    }
+    var properties = new ArrayList<Layout.Property>();
+    for (var all = serializer.properties(); all.hasNext(); ) {
+      if (all.next() instanceof BeanPropertyWriter each && !each.isVirtual()) {
+        properties.add(MaskedProperty.describe(each, mapper.serializationConfig()));
+      }
+    }
+    return new Layout(serializer.getClass(), properties);
+  }
+
+  @Override
   public void write(Object value, Type type, OutputStream out) {
-    writers
-        .computeIfAbsent(type, any -> mapper.writerFor(mapper.constructType(type)))
-        .writeValue(out, value);
+    try {
+      writers.computeIfAbsent(type, this::writerFor).writeValue(out, value);
+    } catch (JacksonException e) {
+      throw failure(e);
+    }
   }
 
-  @Override
-  public int countNodes(Object value) {
-    var counter = new AtomicInteger();
-    var writer = mapper.writer().withAttribute(NodeJson.COUNTER, counter);
-    writer.writeValue(OutputStream.nullOutputStream(), value);
-    return counter.get();
-  }
-
-  @Override
-  public Layout layout(Class<?> type) {
-    var visitor = new JsonFormatVisitorWrapper.Base();
-    mapper.acceptJsonFormatVisitor(type, visitor);
-    var serializer = visitor.getContext().findValueSerializer(type);
-    var config = mapper.serializationConfig();
-    var members = new HashSet<Member>();
-    var traits = new HashSet<Object>();
-    traits.add(
-        Arrays.asList(serializer.getClass(), config.getActiveView(), config.getFilterProvider()));
-    config.getAnnotationIntrospector().allIntrospectors().forEach(i -> traits.add(i.getClass()));
-    traits.add(
-        Arrays.asList(config.findMixInClassFor(type), config.findMixInClassFor(Object.class)));
-    for (var parent : ClassUtil.findRawSuperTypes(type, null, true)) {
-      traits.add(Arrays.asList(parent, config.findMixInClassFor(parent)));
-    }
-    for (var properties = serializer.properties(); properties.hasNext(); ) {
-      var each = properties.next();
-      var member = each.getMember().getMember();
-      var own = each instanceof BeanPropertyWriter writer ? writer.getSerializer() : null;
-      boolean hidesByName =
-          each.getAnnotation(JsonIgnoreProperties.class) != null
-              || each.getAnnotation(JsonIncludeProperties.class) != null;
-      members.add(member);
-      traits.add(
-          Arrays.asList(
-              member,
-              each.getClass(),
-              own == null ? null : own.getClass(),
-              hidesByName ? config.getPropertyNamingStrategy() : null));
-    }
-    return new Layout(members, traits);
+  private ObjectWriter writerFor(Type type) {
+    var writer = mapper.writerFor(mapper.constructType(type));
+    return escapes || mapper.tokenStreamFactory().getCharacterEscapes() == null
+        ? writer
+        : writer.with(JsonpCharacterEscapes.instance()); // has only escapes that JSON undoes
   }
 
   @Override
   public @Nullable Object read(byte[] json, Type type) {
     try {
-      var reader =
-          readers.computeIfAbsent(type, any -> mapper.readerFor(mapper.constructType(type)));
-      return reader.readValue(json);
+      return readers.computeIfAbsent(type, this::readerFor).readValue(json);
     } catch (JacksonException e) {
-      throw new UnreadableJsonException(
-          e,
-          e.getPath().stream()
-              .map(step -> UnreadableJsonException.step(step.from(), step.getPropertyName())));
+      throw failure(e);
     }
+  }
+
+  private ObjectReader readerFor(Type type) {
+    return mapper.readerFor(mapper.constructType(type));
+  }
+
+  private static JsonFailure failure(JacksonException e) {
+    return new JsonFailure(
+        e, e.getPath().stream().map(step -> JsonFailure.step(step.from(), step.getPropertyName())));
   }
 }

@@ -4,7 +4,6 @@ import io.memberlist.Node;
 import io.memberlist.spring.internal.spi.NodeJson;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -74,7 +73,7 @@ public final class NodeModule extends SimpleModule {
     @Override
     public void serialize(Node node, JsonGenerator json, SerializationContext context) {
       json.writeStartObject(node);
-      writeFields(node, json, context);
+      write(NodeJson.fields(node), json);
       json.writeEndObject();
     }
 
@@ -82,15 +81,8 @@ public final class NodeModule extends SimpleModule {
     public void serializeWithType(
         Node node, JsonGenerator json, SerializationContext context, TypeSerializer types) {
       var id = types.writeTypePrefix(json, context, types.typeId(node, JsonToken.START_OBJECT));
-      writeFields(node, json, context);
-      types.writeTypeSuffix(json, context, id);
-    }
-
-    private static void writeFields(Node node, JsonGenerator json, SerializationContext context) {
-      if (context.getAttribute(NodeJson.COUNTER) instanceof AtomicInteger counter) {
-        counter.incrementAndGet();
-      }
       write(NodeJson.fields(node), json);
+      types.writeTypeSuffix(json, context, id);
     }
 
     private static void write(Map<?, ?> fields, JsonGenerator json) {

@@ -71,14 +71,16 @@ final class PayloadModule extends SimpleModule {
     @Override
     public void serialize(Object source, JsonGenerator json, SerializationContext context) {
       var sent = sources.sent(source);
-      context.findValueSerializer(sent.getClass()).serialize(sent, json, context);
+      context.findContentValueSerializer(sent.getClass(), null).serialize(sent, json, context);
     }
 
     @Override
     public void serializeWithType(
         Object source, JsonGenerator json, SerializationContext context, TypeSerializer types) {
       var sent = sources.sent(source);
-      context.findValueSerializer(sent.getClass()).serializeWithType(sent, json, context, types);
+      context
+          .findContentValueSerializer(sent.getClass(), null)
+          .serializeWithType(sent, json, context, types);
     }
   }
 

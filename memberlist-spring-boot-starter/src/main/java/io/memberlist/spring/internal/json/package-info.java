@@ -6,8 +6,8 @@
  * MapperPostProcessor}. The module for Jackson 2 is in {@code memberlist-spring-boot3}. The
  * starter's events need no module, because annotations keep their {@code source} out of the JSON.
  *
- * <p>{@code Jackson3Mapping} and its two modules write and read events, requests and answers. They
- * work on copies, and never change a mapper of the application.
+ * <p>{@code Jackson3Mapping} and its modules write and read events, requests and answers. They work
+ * on copies, and never change a mapper of the application.
  */
 @NullMarked
 package io.memberlist.spring.internal.json;

@@ -34,8 +34,13 @@ record Application(List<ClusterEventCodec> codecs) {
   }
 
   @SuppressWarnings("unchecked")
-  static Application withMapper(Object mapper) {
-    return of(RUNNER.withBean((Class<Object>) mapper.getClass(), () -> mapper));
+  static Application withMappers(Object... mappers) {
+    var runner = RUNNER;
+    for (int i = 0; i < mappers.length; i++) {
+      var mapper = mappers[i];
+      runner = runner.withBean("mapper" + i, (Class<Object>) mapper.getClass(), () -> mapper);
+    }
+    return of(runner);
   }
 
   private static Application of(ApplicationContextRunner runner) {

@@ -148,7 +148,7 @@ class GeneratedPayloadsTest {
     var mixIn =
         named(
             "a mix-in",
-            Application.withMapper(Mappers.withMixIn(Customer.class, WithoutHash.class)));
+            Application.withMappers(Mappers.withMixIn(Customer.class, WithoutHash.class)));
     var bare = named("no Jackson", Application.withoutJackson());
     return Stream.of(
         arguments(usual, snake, false),

@@ -20,7 +20,12 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.ApplicationEvent;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
+import tools.jackson.databind.module.SimpleModule;
 
 /** What is in the bytes of an event, request or answer, and what a failure shows of them. */
 @Tag("boot")
@@ -54,7 +59,7 @@ class PayloadsTest {
 
   @Test
   void aMaskIsAppliedInTheFormThatAllRead() {
-    var masking = Application.withMapper(Mappers.withSerializer(Card.class));
+    var masking = Application.withMappers(Mappers.withSerializer(Card.class));
     var paid = new Paid("7", new Card(SECRET));
     var masked = new Paid("7", new Card("****"));
 
@@ -72,13 +77,90 @@ class PayloadsTest {
   }
 
   @Test
-  void aMaskThatCannotBeReadBackIsSentAsTheApplicationWritesIt() {
-    var masking = Application.withMapper(Mappers.withSerializer(Login.class));
+  void aMaskThatCannotBeReadBackIsRefused() {
+    var masking = Application.withMappers(Mappers.withSerializer(Login.class));
     var login = new Login("ada", SECRET);
 
-    assertThat(text(masking.write(login))).isEqualTo("\"ada\"");
-    assertThat(text(masking.listWriter(Login.class).write(List.of(login), MAX_BYTES)))
-        .isEqualTo("[\"ada\"]");
+    assertThatThrownBy(() -> masking.write(login))
+        .hasMessageContainingAll("Login", "Give a serializer its deserializer")
+        .hasMessageNotContaining(SECRET);
+    assertThatThrownBy(() -> masking.listWriter(Login.class).write(List.of(login), MAX_BYTES))
+        .hasMessageContainingAll("Login", "Give a serializer its deserializer");
+  }
+
+  enum State {
+    OPEN;
+
+    @Override
+    public String toString() {
+      return "In progress";
+    }
+  }
+
+  record Moved(State state, Map<State, Integer> counts) {}
+
+  @Test
+  void anEnumIsWrittenByItsLabelAndReadByItsNameToo() {
+    var moved = new Moved(State.OPEN, Map.of(State.OPEN, 1));
+    var json = "{\"state\":\"%1$s\",\"counts\":{\"%1$s\":1}}";
+
+    assertThat(text(USUAL.write(moved))).isEqualTo(json.formatted("In progress"));
+    var byName = new Payload("json", json.formatted("OPEN").getBytes(UTF_8), true);
+    assertThat(USUAL.read(byName, Moved.class)).isEqualTo(moved);
+  }
+
+  record Titled(String title) {}
+
+  @ParameterizedTest
+  @CsvSource({
+    "a & b, a &amp; b, a & b",
+    "<é>, &lt;&eacute;&#62;, <é>",
+    "茶 &amp; <, &#x8336; &amp; &lt;, 茶 &amp; <",
+    "&amp;, &amp;amp;, &amp;",
+    "a-b, a&#42;b, a&#42;b",
+    "张三, 张&bull;, 张&bull;",
+    "a & b, a &amp; *, a &amp; *"
+  })
+  void anEscapedTextIsSentAsItWasButAMaskOfEntitiesIsNot(
+      String text, String shown, String arrives) {
+    var module =
+        new SimpleModule()
+            .addSerializer(String.class, Serializers.asText(it -> it.equals(text) ? shown : it));
+    var from = Application.withMappers(JsonMapper.builder().addModule(module).build());
+
+    assertThat(USUAL.read(from.write(new Titled(text)), Titled.class).title()).isEqualTo(arrives);
+  }
+
+  record Loose(Object value) {}
+
+  public static class Point {
+    public int leftEdge = 1;
+  }
+
+  @Test
+  void anObjectBecomesAMapWithThePublishersNames() {
+    assertThat(USUAL.read(SNAKE.write(new Loose(new Point())), Loose.class))
+        .isEqualTo(new Loose(Map.of("left_edge", 1)));
+  }
+
+  @Test
+  void defaultTypingKeepsTheClassOfAnObject() {
+    var allowed = BasicPolymorphicTypeValidator.builder().allowIfSubType(Point.class).build();
+    var typing =
+        Application.withMappers(JsonMapper.builder().activateDefaultTyping(allowed).build());
+
+    assertThat(typing.read(typing.write(new Loose(new Point())), Loose.class).value())
+        .isInstanceOf(Point.class);
+  }
+
+  @Test
+  void aValueIsRefusedAfterAnyNumberOfSoundOnes() {
+    var writer = USUAL.writer(Loose.class);
+    for (int i = 0; i < 100; i++) {
+      writer.write(new Loose("a"), MAX_BYTES);
+    }
+    assertThatThrownBy(() -> writer.write(new Loose(1L), MAX_BYTES))
+        .hasMessageContaining("Integer instead of Long in Loose.value");
   }
 
   @JsonIgnoreProperties("password_hash")
@@ -135,7 +217,7 @@ class PayloadsTest {
 
   @Test
   void aListKeepsAReadOnlyFieldBesideAMask() {
-    var masking = Application.withMapper(Mappers.withSerializer(Card.class));
+    var masking = Application.withMappers(Mappers.withSerializer(Card.class));
 
     var list =
         masking.listWriter(Row.class).write(List.of(new Row(7L, new Card(SECRET))), MAX_BYTES);
@@ -147,7 +229,7 @@ class PayloadsTest {
 
   @Test
   void aSerializerOfNumbersChangesNothing() {
-    var formatting = Application.withMapper(Mappers.withSerializer(BigDecimal.class));
+    var formatting = Application.withMappers(Mappers.withSerializer(BigDecimal.class));
 
     assertThat(text(formatting.write(new Rate(new BigDecimal("1.08765")))))
         .isEqualTo("{\"value\":1.08765}");
@@ -237,9 +319,6 @@ class PayloadsTest {
   @Test
   void aNamingStrategyCostsNeitherBytesNorASecondWrite() {
     var writer = SNAKE.writer(Counted.class);
-    for (int i = 0; i < 20; i++) {
-      writer.write(new Counted("warm"), MAX_BYTES);
-    }
     Counted.READS.set(0);
 
     assertThat(text(writer.write(new Counted("a"), MAX_BYTES))).isEqualTo("{\"longText\":\"a\"}");

@@ -1,9 +1,9 @@
 package io.memberlist.spring.internal.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEvent;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
@@ -39,28 +39,8 @@ class EventMistakesTest {
     }
   }
 
-  @ClusterEvent("constructors")
-  public static final class Constructors {
-    private final String id;
-
-    public Constructors(String id, int count) {
-      this.id = id + count;
-    }
-
-    public Constructors(long id, long count) {
-      this.id = id + "/" + count;
-    }
-
-    public String getId() {
-      return id;
-    }
-  }
-
   @ClusterEvent("nested")
   record Nested(List<Accessors> lines) {}
-
-  @ClusterEvent("sound")
-  record Sound(String id, List<Integer> counts, @JsonIgnore String secret) {}
 
   @ClusterEvent("plain")
   record Plain(String id) {}
@@ -78,26 +58,14 @@ class EventMistakesTest {
   }
 
   @Test
-  void aTypeThatCannotBeReadBackIsNamedOnceWithItsRemedy(CapturedOutput output) {
+  void anEventThatWouldArriveChangedIsRefusedWithItsRemedy() {
     var filled = new Accessors();
     filled.id = "7";
-    runner.run(context -> {
-      var publisher = context.getBean(ClusterEventPublisher.class);
-      publisher.publish(new Accessors());
-      for (int i = 0; i < 2; i++) {
-        publisher.publish(filled);
-        publisher.publish(new Constructors(1, 2));
-        publisher.publish(new Nested(List.of(filled)));
-        publisher.publish(new Sound("7", List.of(1), "secret"));
-      }
-    });
-
-    assertThat(lines(output, "cannot read cluster event"))
-        .allMatch(line -> line.contains("Make it a record"))
-        .satisfiesExactly(
-            line -> assertThat(line).contains(Accessors.class.getName(), "Accessors.id"),
-            line -> assertThat(line).contains(Constructors.class.getName(), "Jackson fails"),
-            line -> assertThat(line).contains(Nested.class.getName(), "Accessors.id"));
+    runner.run(context ->
+        assertThatIllegalArgumentException()
+            .isThrownBy(() ->
+                context.getBean(ClusterEventPublisher.class).publish(new Nested(List.of(filled))))
+            .withMessageContainingAll("cluster event 'nested'", "Accessors.id", "Use records"));
   }
 
   @Test

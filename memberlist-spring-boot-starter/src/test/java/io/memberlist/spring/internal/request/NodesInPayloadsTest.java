@@ -34,14 +34,12 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** A node travels in our form, unless the application has one of its own. */
+/** A node travels in our form, whatever the application's mapper says. */
 @Tag("boot")
 class NodesInPayloadsTest {
 
   /** The name of the codec, and whether the body is in the form that all applications read. */
   private static final String COMMON = "\4json\1";
-
-  private static final String OWN = "\4json\0";
 
   private static final byte[] IP = {10, 0, 0, 7};
   private static final Node NODE = node(IP, Tags.encode(Map.of("rack", "r7")));
@@ -150,21 +148,10 @@ class NodesInPayloadsTest {
   }
 
   @Test
-  void aSerializerOfTheApplicationKeepsItsBytes() {
-    assertThat(write(answersWith(Mappers.withSerializer(Node.class)), SEEN))
-        .isEqualTo(OWN + "{\"lastNode\":\"" + NODE + "\"}");
-  }
-
-  @Test
-  void soDoesASerializerForWhatContainsANode() {
-    assertThat(write(answersWith(Mappers.withSerializer(Seen.class)), SEEN))
-        .isEqualTo(OWN + "\"" + SEEN + "\"");
-  }
-
-  @Test
-  void aSerializerWithoutADeserializerKeepsItsBytesBecauseItMayHideSomething() {
-    assertThat(write(answersWith(Mappers.withSerializer(Seen.class)), new Seen(null)))
-        .isEqualTo(OWN + "\"Seen[lastNode=null]\"");
+  void aSerializerWhoseFormNobodyReadsIsRefused() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> write(answersWith(Mappers.withSerializer(Node.class)), SEEN))
+        .withMessageContaining("lastNode");
   }
 
   @JsonIncludeProperties("since")
@@ -174,9 +161,10 @@ class NodesInPayloadsTest {
   }
 
   @Test
-  void aMixInOfTheApplicationKeepsItsBytes() {
-    assertThat(write(answersWith(Mappers.withMixIn(Node.class, OnlyAName.class)), SEEN))
-        .isEqualTo(OWN + "{\"lastNode\":{\"since\":\"a\"}}");
+  void soIsAMixInThatLeavesTooLittleOfANode() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> write(answersWith(Mappers.withMixIn(Node.class, OnlyAName.class)), SEEN))
+        .withMessageContaining("lastNode");
   }
 
   record Typed(@JsonTypeInfo(use = JsonTypeInfo.Id.CLASS) Node value) {}
@@ -193,13 +181,10 @@ class NodesInPayloadsTest {
   }
 
   @Test
-  void aMapperThatReadsFieldsKeepsItsBytesWhichAllRead() {
+  void aMapperThatReadsFieldsSendsTheSameForm() {
     var fields = answers(RUNNER.withPropertyValues("spring.jackson.visibility.field=any"));
-    var payload = write(fields, SEEN);
 
-    assertThat(payload).startsWith(OWN).contains("\"addressBytes\":\"CgAABw==\"");
-    assertThat(read(fields, payload)).isEqualTo(SEEN);
-    assertThat(read(DEFAULT, payload)).isEqualTo(SEEN);
+    assertThat(write(fields, SEEN)).isEqualTo(write(DEFAULT, SEEN));
     assertThat(read(fields, write(DEFAULT, SEEN))).isEqualTo(SEEN);
   }
 }

@@ -1,8 +1,8 @@
 package io.memberlist.spring.internal.boot3;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.deser.ContextualDeserializer;
 import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
@@ -19,17 +20,19 @@ import com.fasterxml.jackson.databind.ser.std.StdScalarSerializer;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.memberlist.spring.internal.spi.FormattedValues;
 import java.io.IOException;
+import java.sql.Timestamp;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** The twin of the starter's {@code ExactModule}, for Jackson 2. */
 final class Jackson2ExactModule extends SimpleModule {
   private static final long serialVersionUID = 1L;
 
-  private final ObjectMapper standard;
+  private final ObjectMapper common;
 
-  Jackson2ExactModule(ObjectMapper standard) {
+  Jackson2ExactModule(ObjectMapper common) {
     super(Jackson2ExactModule.class.getName());
-    this.standard = standard;
+    this.common = common;
   }
 
   @Override
@@ -45,16 +48,7 @@ final class Jackson2ExactModule extends SimpleModule {
     @Override
     public @Nullable Object findSerializer(Annotated type) {
       return type instanceof AnnotatedClass && FormattedValues.include(type.getRawType())
-          ? new Writer(standard.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE))
-          : null;
-    }
-
-    /** A value that is only kept out of the application's input is shown, so the copy needs it. */
-    @Override
-    public JsonProperty.@Nullable Access findPropertyAccess(Annotated member) {
-      var property = member.getAnnotation(JsonProperty.class);
-      return property != null && property.access() == JsonProperty.Access.READ_ONLY
-          ? JsonProperty.Access.READ_WRITE
+          ? new Writer(common.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE))
           : null;
     }
 
@@ -62,7 +56,7 @@ final class Jackson2ExactModule extends SimpleModule {
     public @Nullable Object findDeserializer(Annotated type) {
       var raw = type.getRawType();
       return type instanceof AnnotatedClass && (raw == String.class || FormattedValues.include(raw))
-          ? new Reader(raw, standard.readerFor(raw))
+          ? new Reader(raw, common.readerFor(raw))
           : null;
     }
   }
@@ -70,11 +64,11 @@ final class Jackson2ExactModule extends SimpleModule {
   private static final class Writer extends StdScalarSerializer<Object> {
     private static final long serialVersionUID = 1L;
 
-    private final ObjectWriter standard;
+    private final ObjectWriter common;
 
-    Writer(ObjectWriter standard) {
+    Writer(ObjectWriter common) {
       super(Object.class);
-      this.standard = standard;
+      this.common = common;
     }
 
     @Override
@@ -83,24 +77,34 @@ final class Jackson2ExactModule extends SimpleModule {
       if (value instanceof Integer || value instanceof Long) {
         json.writeNumber(((Number) value).longValue()); // the same, without a context for each
       } else {
-        standard.writeValue(json, value);
+        common.writeValue(json, FormattedValues.withNanos(value));
       }
     }
   }
 
-  private static final class Reader extends StdScalarDeserializer<Object> {
+  private static final class Reader extends StdScalarDeserializer<Object>
+      implements ContextualDeserializer {
     private static final long serialVersionUID = 1L;
 
-    private final ObjectReader standard;
+    private final ObjectReader common;
 
-    Reader(Class<?> type, ObjectReader standard) {
+    Reader(Class<?> type, ObjectReader common) {
       super(type);
-      this.standard = standard.without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+      this.common = common.without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    }
+
+    /** Jackson describes {@code Long} as {@code long}, whose null would become 0. */
+    @Override
+    public Reader createContextual(DeserializationContext context, BeanProperty property) {
+      var type = context.getContextualType();
+      return type == null ? this : new Reader(type.getRawClass(), common);
     }
 
     @Override
     public Object deserialize(JsonParser json, DeserializationContext context) throws IOException {
-      return standard.readValue(json);
+      return FormattedValues.isTimestamp(handledType())
+          ? Timestamp.from(Instant.parse(json.getText()))
+          : common.readValue(json);
     }
 
     @Override

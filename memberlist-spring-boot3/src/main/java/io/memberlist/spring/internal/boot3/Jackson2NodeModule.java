@@ -22,7 +22,6 @@ import io.memberlist.spring.internal.spi.NodeJson;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Lets Jackson 2 write and read a {@link Node} as {@link NodeJson}. It is the twin of the starter's
@@ -71,7 +70,7 @@ public final class Jackson2NodeModule extends SimpleModule {
     public void serialize(Node node, JsonGenerator json, SerializerProvider context)
         throws IOException {
       json.writeStartObject(node);
-      writeFields(node, json, context);
+      write(NodeJson.fields(node), json);
       json.writeEndObject();
     }
 
@@ -80,16 +79,8 @@ public final class Jackson2NodeModule extends SimpleModule {
         Node node, JsonGenerator json, SerializerProvider context, TypeSerializer types)
         throws IOException {
       var id = types.writeTypePrefix(json, types.typeId(node, JsonToken.START_OBJECT));
-      writeFields(node, json, context);
-      types.writeTypeSuffix(json, id);
-    }
-
-    private static void writeFields(Node node, JsonGenerator json, SerializerProvider context)
-        throws IOException {
-      if (context.getAttribute(NodeJson.COUNTER) instanceof AtomicInteger counter) {
-        counter.incrementAndGet();
-      }
       write(NodeJson.fields(node), json);
+      types.writeTypeSuffix(json, id);
     }
 
     private static void write(Map<?, ?> fields, JsonGenerator json) throws IOException {

@@ -69,7 +69,7 @@ final class Jackson2PayloadModule extends SimpleModule {
     public void serialize(Object source, JsonGenerator json, SerializerProvider context)
         throws IOException {
       var sent = sources.sent(source);
-      context.findValueSerializer(sent.getClass()).serialize(sent, json, context);
+      context.findContentValueSerializer(sent.getClass(), null).serialize(sent, json, context);
     }
 
     @Override
@@ -77,7 +77,9 @@ final class Jackson2PayloadModule extends SimpleModule {
         Object source, JsonGenerator json, SerializerProvider context, TypeSerializer types)
         throws IOException {
       var sent = sources.sent(source);
-      context.findValueSerializer(sent.getClass()).serializeWithType(sent, json, context, types);
+      context
+          .findContentValueSerializer(sent.getClass(), null)
+          .serializeWithType(sent, json, context, types);
     }
   }
 

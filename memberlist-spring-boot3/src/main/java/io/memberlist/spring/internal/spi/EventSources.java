@@ -2,16 +2,18 @@ package io.memberlist.spring.internal.spi;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.lang.reflect.Parameter;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.ApplicationEvent;
 
 /**
  * Decides what travels as the source of an {@link ApplicationEvent}. A source is usually the bean
  * or user that caused the event, so a fixed text replaces it. It travels only if it is a plain
- * value, or if a constructor's parameter {@code source} declares its class, because it is then the
- * event's data.
+ * value or a collection of such, or if a constructor's parameter {@code source} declares its class,
+ * because it is then the event's data.
  */
 public final class EventSources {
 
@@ -42,8 +44,13 @@ public final class EventSources {
   /** Returns the source, or the text that replaces it. */
   public Object sent(Object source) {
     boolean data =
-        BeanUtils.isSimpleValueType(source.getClass())
+        isPlain(source)
+            || (source instanceof Collection<?> all && all.stream().allMatch(EventSources::isPlain))
             || declared.stream().anyMatch(type -> type.isInstance(source));
     return data ? source : REPLACEMENT;
+  }
+
+  private static boolean isPlain(@Nullable Object value) {
+    return value == null || BeanUtils.isSimpleValueType(value.getClass());
   }
 }

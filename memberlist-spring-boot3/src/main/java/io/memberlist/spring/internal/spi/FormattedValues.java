@@ -11,12 +11,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
-/** Numbers, times and enums. An application's serializers format these, and do not hide them. */
+/**
+ * Numbers, booleans, times and enums. An application's serializers format these, and do not hide
+ * them.
+ */
 public final class FormattedValues {
 
   private static final List<Class<?>> KINDS =
       List.of(
           Number.class,
+          Boolean.class,
           TemporalAccessor.class,
           TemporalAmount.class,
           ZoneId.class,
@@ -38,6 +42,26 @@ public final class FormattedValues {
    */
   public static JsonFormat.Value asText(JsonFormat.@Nullable Value format) {
     return JsonFormat.Value.forShape(JsonFormat.Shape.STRING).withOverrides(format);
+  }
+
+  /** Returns whether the class is a {@code Timestamp}, whose nanoseconds Jackson would drop. */
+  public static boolean isTimestamp(Class<?> type) {
+    return type.getName().equals("java.sql.Timestamp"); // by name, since its module may be missing
+  }
+
+  /** Returns the value, or its instant if it is a {@code Timestamp} with nanoseconds. */
+  public static Object withNanos(Object value) {
+    return value instanceof Date time
+            && isTimestamp(time.getClass())
+            && time.toInstant().getNano() % 1_000_000 != 0
+        ? time.toInstant()
+        : value;
+  }
+
+  /** Returns whether a double is written with the very digits of the decimal. */
+  public static boolean isDouble(BigDecimal decimal) {
+    double near = decimal.doubleValue();
+    return Double.isFinite(near) && BigDecimal.valueOf(near).equals(decimal);
   }
 
   /** Reads a decimal for a field that declares no class: a Double, unless that would round it. */

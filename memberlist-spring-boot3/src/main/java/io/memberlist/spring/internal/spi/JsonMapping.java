@@ -1,10 +1,8 @@
 package io.memberlist.spring.internal.spi;
 
 import java.io.OutputStream;
-import java.lang.reflect.Member;
 import java.lang.reflect.Type;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
@@ -14,53 +12,53 @@ import org.springframework.beans.factory.BeanFactory;
  */
 public interface JsonMapping {
 
-  /**
-   * How a mapper writes one class, apart from the names. Two mappers with equal layouts show the
-   * same data.
-   *
-   * @param members the fields and getters that it writes
-   * @param traits the serializers, mix-ins and whatever else may hide or change their values
-   */
-  record Layout(Set<Member> members, Set<Object> traits) {}
-
-  /** Returns a copy of the application's mapper, or this mapping unless it has exactly one. */
-  JsonMapping ofApplication(BeanFactory beans);
+  /** Returns a copy of the application's primary mapper, or else of all its mappers. */
+  List<JsonMapping> ofApplication(BeanFactory beans);
 
   /**
-   * Returns a copy of this mapping that hides what this one hides, but rounds and omits nothing
-   * else. It leaves all {@link FormattedValues} to the standard mapping.
+   * Returns a copy that loses nothing that it shows. It reads final and read-only fields, writes
+   * nulls and empty values as they are, escapes no HTML, and tells all constants of an enum apart.
    */
-  JsonMapping exact(JsonMapping standard);
+  JsonMapping complete();
+
+  /**
+   * Returns a {@linkplain #complete complete} copy that hides what this mapping hides, but leaves
+   * all {@link FormattedValues} to the common mapping.
+   */
+  JsonMapping exact(JsonMapping common);
+
+  /** Returns a copy that leaves out the properties that are null. */
+  JsonMapping withoutNulls();
+
+  /** Returns a copy without Jackson's default typing. */
+  JsonMapping untyped();
+
+  /** Returns whether default typing names the class of what is declared as {@code Object}. */
+  boolean isTyped();
 
   /** Returns copies of this mapping with the usual naming strategies. */
   List<JsonMapping> renamed();
 
   /**
+   * Returns how a complete mapping writes the class.
+   *
+   * @param holder the property that holds the value, since its annotations may hide a part
+   * @throws RuntimeException if it cannot write the class
+   */
+  Layout layout(Class<?> type, Layout.@Nullable Property holder);
+
+  /**
    * Writes the value as JSON.
    *
    * @param type the value's class, or its type if that has arguments
-   * @throws RuntimeException if the mapper cannot write it
+   * @throws JsonFailure if the mapper cannot write it
    */
   void write(Object value, Type type, OutputStream out);
 
   /**
-   * Returns how many nodes of the value this mapper writes as {@link NodeJson}.
-   *
-   * @throws RuntimeException if the mapper cannot write the value
-   */
-  int countNodes(Object value);
-
-  /**
-   * Returns how this mapper writes the class.
-   *
-   * @throws RuntimeException if it cannot write it
-   */
-  Layout layout(Class<?> type);
-
-  /**
    * Reads a value, which is null if the JSON is {@code null}.
    *
-   * @throws UnreadableJsonException if it is no such value
+   * @throws JsonFailure if it is no such value
    */
   @Nullable Object read(byte[] json, Type type);
 }

@@ -11,7 +11,6 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * endpoint, whatever the mapper's settings.
  */
 public final class NodeJson {
-
-  /** A writer's attribute with an {@link AtomicInteger}, which counts the nodes in this form. */
-  public static final String COUNTER = NodeJson.class.getName();
 
   private NodeJson() {}
 

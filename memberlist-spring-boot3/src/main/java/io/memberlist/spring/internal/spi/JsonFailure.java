@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
 /** Says how and where Jackson has failed. It has no cause, because that quotes the data. */
-public final class UnreadableJsonException extends IllegalArgumentException {
+public final class JsonFailure extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
   /** Creates the exception for a path of {@link #step}s. */
-  public UnreadableJsonException(Exception failure, Stream<String> path) {
+  public JsonFailure(Exception failure, Stream<String> path) {
     super(failure.getClass().getSimpleName() + at(path.collect(Collectors.joining("->"))));
   }
 

@@ -1,9 +1,10 @@
-package io.memberlist.spring.internal.events;
+package io.memberlist.spring.internal.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonBackReference;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIgnoreType;
@@ -11,32 +12,28 @@ import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonManagedReference;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.memberlist.spring.cluster.ClusterEvent;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.AbstractList;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
+import tools.jackson.databind.annotation.JsonSerialize;
 
-/** The check of an event leaves alone what Jackson leaves out, and never fails a publish. */
-@ExtendWith(OutputCaptureExtension.class)
+/** The check of an event leaves alone what Jackson leaves out. */
+@Tag("boot")
 class HiddenValuesTest {
 
+  private static final Application USUAL = Application.with();
   private static final List<String> touched = new CopyOnWriteArrayList<>();
 
   /** Stands for a collection that Hibernate loads at its first use. */
@@ -57,17 +54,14 @@ class HiddenValuesTest {
     return Collections.unmodifiableList(new Lazy());
   }
 
-  @ClusterEvent("entity")
   public static class Entity {
     public String name = "a";
   }
 
-  @ClusterEvent("field")
   public static class OnField extends Entity {
     @JsonIgnore public List<String> rows = lazy();
   }
 
-  @ClusterEvent("inherited")
   public static class Inherited extends OnField {}
 
   interface HasRows {
@@ -75,7 +69,6 @@ class HiddenValuesTest {
     List<String> getRows();
   }
 
-  @ClusterEvent("getter")
   public static class OnGetter extends Entity implements HasRows {
     private final List<String> rows = lazy();
 
@@ -85,20 +78,16 @@ class HiddenValuesTest {
     }
   }
 
-  @ClusterEvent("component")
   record OnComponent(String name, @JsonIgnore List<String> rows) {}
 
-  @ClusterEvent("named")
   @JsonIgnoreProperties("rows")
   record Named(String name, List<String> rows) {}
 
-  @ClusterEvent("included")
   @JsonIncludeProperties("name")
   record Included(String name, List<String> rows) {}
 
   record Whole(String name, List<String> rows) {}
 
-  @ClusterEvent("referrer")
   record NamedByReferrer(@JsonIgnoreProperties("rows") Whole whole) {}
 
   @JsonIgnoreType
@@ -106,12 +95,10 @@ class HiddenValuesTest {
     public List<String> rows = lazy();
   }
 
-  @ClusterEvent("type")
   public static class OfIgnoredType extends Entity {
     public Local local = new Local();
   }
 
-  @ClusterEvent("access")
   public static class WriteOnly extends Entity {
     @JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
     public List<String> rows = lazy();
@@ -122,12 +109,10 @@ class HiddenValuesTest {
   @JsonIgnore
   @interface Secret {}
 
-  @ClusterEvent("bundle")
   public static class Bundled extends Entity {
     @Secret public List<String> rows = lazy();
   }
 
-  @ClusterEvent("value")
   public static class AsValue {
     @JsonValue public final String name;
     public final List<String> rows = lazy();
@@ -137,7 +122,6 @@ class HiddenValuesTest {
     }
   }
 
-  @ClusterEvent("child")
   public static class Child extends Entity {
     @JsonBackReference public Whole parent;
 
@@ -148,9 +132,17 @@ class HiddenValuesTest {
     }
   }
 
-  @ClusterEvent("renamed")
   @JsonIgnoreProperties("lines")
   record Renamed(String name, @JsonProperty("lines") List<String> rows) {}
+
+  record Summarized(@JsonSerialize(using = Serializers.Stars.class) Starred value) {}
+
+  record Starred(String name, List<String> rows) {
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    Starred(String name) {
+      this(name, List.of());
+    }
+  }
 
   static Stream<Object> hiding() {
     return Stream.of(
@@ -165,6 +157,7 @@ class HiddenValuesTest {
         new WriteOnly(),
         new Bundled(),
         new AsValue("a"),
+        new Summarized(new Starred("a", lazy())),
         Child.of(new Whole("a", lazy())),
         new Renamed("a", new Lazy()));
   }
@@ -176,37 +169,14 @@ class HiddenValuesTest {
 
   @ParameterizedTest(name = "{index}")
   @MethodSource("hiding")
-  void aHiddenValueIsNeitherUsedNorMissed(Object event, CapturedOutput output) {
+  void aHiddenValueIsNeitherUsedNorMissed(Object event) {
     touched.clear(); // JUnit may have printed the event
 
-    ReadBackCheckTest.publish(event);
+    USUAL.write(event);
 
     assertThat(touched).as(event.getClass().getSimpleName()).isEmpty();
-    assertThat(ReadBackCheckTest.warnings(output)).isEmpty();
   }
 
-  @ClusterEvent("beside")
-  @JsonIgnoreProperties(value = "rows", ignoreUnknown = true)
-  public static class Beside {
-    public List<String> rows = lazy();
-    public Map<String, Object> values = Map.of("id", 1L);
-    int count;
-  }
-
-  @Test
-  void theFieldsBesideAHiddenOneAreStillChecked(CapturedOutput output) {
-    var event = new Beside();
-    event.count = 1;
-
-    ReadBackCheckTest.publish(event);
-
-    assertThat(ReadBackCheckTest.warnings(output))
-        .singleElement()
-        .asString()
-        .contains("no value for Beside.count (", "Integer instead of Long in Beside.values");
-  }
-
-  @ClusterEvent("cart")
   public static class Cart {
     @JsonManagedReference public Set<Line> lines = new HashSet<>();
 
@@ -250,29 +220,33 @@ class HiddenValuesTest {
   }
 
   @Test
-  void objectsInASetAreNotHashed(CapturedOutput output) {
+  void objectsInASetAreNotHashed() {
     var cart = new Cart();
     cart.fill();
 
-    ReadBackCheckTest.publish(cart);
+    USUAL.write(cart);
 
     assertThat(touched.size()).isZero();
-    assertThat(ReadBackCheckTest.warnings(output)).isEmpty();
   }
 
+  /** A generated {@code equals} also compares what Jackson leaves out. */
+  public static class Compared extends Entity {
+    @Override
+    public boolean equals(Object other) {
+      return touched.add("equals");
+    }
+
+    @Override
+    public int hashCode() {
+      return 0;
+    }
+  }
+
+  record Changed(Compared entity) {}
+
   @Test
-  @SuppressWarnings("serial")
-  void anErrorInTheCheckDoesNotReachThePublisher(CapturedOutput output) {
-    var rows =
-        new ArrayList<>(List.of("row")) {
-          @Override
-          public void forEach(Consumer<? super String> action) {
-            throw new AssertionError("Jackson does not call this");
-          }
-        };
-
-    ReadBackCheckTest.publish(new ReadBackCheckTest.Loose(rows));
-
-    assertThat(ReadBackCheckTest.warnings(output)).isEmpty();
+  void anEntityIsNotAskedWhetherItIsEqual() {
+    USUAL.write(new Changed(new Compared()));
+    assertThat(touched).isEmpty();
   }
 }

@@ -1,0 +1,92 @@
+package io.memberlist.spring.internal.codec;
+
+import io.memberlist.spring.internal.spi.JsonFailure;
+import java.io.OutputStream;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One value as a mapper of the application shows it. Each step is done once, and only if needed.
+ */
+final class ShownValue {
+
+  final JsonView view;
+  final Object value;
+  private final Type type;
+  private final int limit;
+  private byte @Nullable [] json;
+  private @Nullable Object visible;
+  private @Nullable Set<Object> texts;
+
+  ShownValue(JsonView view, Object value, Type type, int maxBytes) {
+    this.view = view;
+    this.value = value;
+    this.type = type;
+    // The application's names may be longer than those that are sent.
+    limit = Math.clamp(2L * maxBytes, 0, Integer.MAX_VALUE);
+  }
+
+  byte[] json() {
+    if (json == null) {
+      json = JsonClusterEventCodec.write(view.exact, value, type, limit);
+    }
+    return json;
+  }
+
+  /** Returns whether the common mapper writes the same JSON, and so shows nothing more. */
+  boolean isCommon() {
+    var shown = json();
+    try {
+      return Arrays.equals(shown, JsonClusterEventCodec.write(view.common, value, type, limit));
+    } catch (RuntimeException | StackOverflowError _) {
+      return false; // What the application hides may be too large, lazy or a cycle.
+    }
+  }
+
+  /** Like {@link #isCommon}, but also true if this Jackson cannot write the value at all. */
+  boolean hidesNothing() {
+    try {
+      return isCommon();
+    } catch (JsonFailure e) {
+      try {
+        view.common.write(value, type, OutputStream.nullOutputStream());
+      } catch (JsonFailure _) {
+        return true;
+      }
+      throw e;
+    }
+  }
+
+  /** Returns a copy in which hidden fields are empty, and masks are applied. */
+  Object visible() {
+    if (visible == null) {
+      visible = JsonClusterEventCodec.read(view.exact, json(), type);
+    }
+    return visible;
+  }
+
+  /** Returns whether the text is a value or a key in the JSON. */
+  boolean shows(String text) {
+    if (texts == null) {
+      texts = new HashSet<>();
+      collect(view.dataOf(json()), texts);
+    }
+    return texts.contains(text);
+  }
+
+  private static void collect(@Nullable Object data, Set<Object> texts) {
+    switch (data) {
+      case Map<?, ?> fields -> {
+        texts.addAll(fields.keySet());
+        fields.values().forEach(each -> collect(each, texts));
+      }
+      case List<?> elements -> elements.forEach(each -> collect(each, texts));
+      case null, default -> texts.add(String.valueOf(data));
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.memberlist.spring.internal.codec;
+
+import java.net.URL;
+import java.util.Calendar;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
+
+/** Enums and the JDK's values, which can be compared without running the application's code. */
+final class SimpleValues {
+
+  private static final ClassValue<Boolean> SIMPLE =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return Enum.class.isAssignableFrom(type)
+              || (type.isArray() && type.componentType().isPrimitive())
+              || (Shape.isOfPlatform(type)
+                  && (BeanUtils.isSimpleValueType(type) || Calendar.class.isAssignableFrom(type)));
+        }
+      };
+
+  private SimpleValues() {}
+
+  static boolean include(@Nullable Object value) {
+    return value == null || SIMPLE.get(value.getClass());
+  }
+
+  /** A {@code Timestamp} equals the {@code Date} that a field of that type gets for it. */
+  static boolean areEqual(@Nullable Object sent, @Nullable Object copy) {
+    return switch (copy) {
+      case null -> sent == null;
+      case String text -> text.equals(sent);
+      case Calendar time -> sent instanceof Calendar other && time.compareTo(other) == 0;
+      default ->
+          lacksEquals(copy)
+              ? sent != null
+                  && sent.getClass() == copy.getClass()
+                  && sent.toString().equals(copy.toString())
+              : include(copy) && Objects.deepEquals(copy, sent);
+    };
+  }
+
+  /** These have no {@code equals} method, or one that asks the DNS. */
+  private static boolean lacksEquals(Object value) {
+    return value instanceof CharSequence
+        || value instanceof Pattern
+        || value instanceof URL
+        || (value instanceof Number && !(value instanceof Comparable));
+  }
+
+  /** Returns a hash code that equal simple values share, and 0 for any other value. */
+  static int hash(@Nullable Object value) {
+    return value instanceof Comparable
+            && include(value)
+            && (value instanceof String || !lacksEquals(value))
+            && !(value instanceof Calendar)
+        ? value.hashCode()
+        : 0;
+  }
+}

@@ -1,0 +1,137 @@
+package io.memberlist.spring.internal.boot3;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIdentityReference;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.ser.AnyGetterWriter;
+import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
+import com.fasterxml.jackson.databind.util.NameTransformer;
+import io.memberlist.spring.internal.spi.CompleteAnnotations;
+import io.memberlist.spring.internal.spi.Layout;
+import io.memberlist.spring.internal.spi.Layout.Mask;
+
+/** The twin of the starter's {@code MaskedProperty}, for Jackson 2. */
+final class Jackson2MaskedProperty extends BeanPropertyWriter {
+  private static final long serialVersionUID = 1L;
+
+  private final BeanPropertyWriter own;
+  private final Mask mask;
+
+  private Jackson2MaskedProperty(BeanPropertyWriter own, Mask mask) {
+    super(own);
+    this.own = own;
+    this.mask = mask;
+  }
+
+  /** Wraps a property that all modifiers have seen, unless Jackson alone writes it. */
+  static BeanPropertyWriter of(BeanPropertyWriter property, SerializationConfig config) {
+    if (property instanceof Jackson2MaskedProperty
+        || property instanceof AnyGetterWriter
+        || property.isUnwrapping()
+        || property.isVirtual()) {
+      return property;
+    }
+    var mask = hasSerializer(property, config) ? Mask.SERIALIZER : filterOf(property, config);
+    return mask != Mask.NONE || property.hasNullSerializer()
+        ? new Jackson2MaskedProperty(property, mask)
+        : property;
+  }
+
+  private static boolean hasSerializer(BeanPropertyWriter property, SerializationConfig config) {
+    var annotations = config.getAnnotationIntrospector();
+    var member = property.getMember();
+    return property.hasSerializer()
+        || member.hasAnnotation(JsonSerialize.class)
+        || member.hasAnnotation(JsonIdentityReference.class)
+        || annotations.findKeySerializer(member) != null
+        || annotations.findContentSerializer(member) != null
+        || annotations.findSerializationConverter(member) != null
+        || annotations.findSerializationContentConverter(member) != null
+        || annotations.findFilterId(member) != null
+        || (property.getType().isMapLikeType() && hidesEntries(property));
+  }
+
+  private static boolean hidesEntries(BeanPropertyWriter map) {
+    return map.getAnnotation(JsonIgnoreProperties.class) != null
+        || map.getAnnotation(JsonIncludeProperties.class) != null
+        || CompleteAnnotations.filters(
+            JsonInclude.Value.from(map.getAnnotation(JsonInclude.class)));
+  }
+
+  private static Mask filterOf(BeanPropertyWriter property, SerializationConfig config) {
+    boolean filtered =
+        !Layout.isOfJackson(property.getClass())
+            || config.getActiveView() != null
+            || config.getFilterProvider() != null
+            || CompleteAnnotations.filters(
+                JsonInclude.Value.from(property.getAnnotation(JsonInclude.class)))
+            || CompleteAnnotations.filters(
+                JsonInclude.Value.from(property.getContextAnnotation(JsonInclude.class)));
+    return filtered ? Mask.FILTER : Mask.NONE;
+  }
+
+  static Layout.Property describe(BeanPropertyWriter property, SerializationConfig config) {
+    return new Layout.Property(
+        property instanceof AnyGetterWriter ? null : property.getName(),
+        property.getMember().getMember(),
+        property instanceof Jackson2MaskedProperty masked
+            ? masked.mask
+            : filterOf(property, config),
+        property.getAnnotation(JsonFormat.class) != null,
+        property::get,
+        property);
+  }
+
+  @Override
+  public void serializeAsField(Object bean, JsonGenerator json, SerializerProvider context)
+      throws Exception {
+    var value = get(bean);
+    if (value == null) {
+      json.writeNullField(getName());
+    } else {
+      own.serializeAsField(bean, new Jackson2CompleteModule.Unescaping(json, value), context);
+    }
+  }
+
+  @Override
+  public void serializeAsElement(Object bean, JsonGenerator json, SerializerProvider context)
+      throws Exception {
+    own.serializeAsElement(bean, json, context);
+  }
+
+  @Override
+  public BeanPropertyWriter rename(NameTransformer names) {
+    return new Jackson2MaskedProperty(own.rename(names), mask);
+  }
+
+  @Override
+  public void assignSerializer(JsonSerializer<Object> serializer) {
+    super.assignSerializer(serializer);
+    own.assignSerializer(serializer);
+  }
+
+  @Override
+  public void assignNullSerializer(JsonSerializer<Object> serializer) {
+    super.assignNullSerializer(serializer);
+    own.assignNullSerializer(serializer);
+  }
+
+  @Override
+  public void setNonTrivialBaseType(JavaType type) {
+    own.setNonTrivialBaseType(type);
+  }
+
+  @Override
+  public void fixAccess(SerializationConfig config) {
+    super.fixAccess(config);
+    own.fixAccess(config);
+  }
+}
