@@ -2,6 +2,7 @@ package io.memberlist.spring.cluster;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.time.Instant;
+import java.util.UUID;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.ResolvableTypeProvider;
 
@@ -14,11 +15,24 @@ public final class ReceivedClusterEvent<T> implements ResolvableTypeProvider {
 
   private final T event;
   private final String origin;
-  private final String id;
+
+  /** A string or a UUID. */
+  private final Object id;
+
   private final Instant instant;
   private final boolean local;
 
   public ReceivedClusterEvent(T event, String origin, String id, Instant instant, boolean local) {
+    this(event, origin, (Object) id, instant, local);
+  }
+
+  /** Like the constructor, but turns the id into a string only when it is asked for. */
+  public static <T> ReceivedClusterEvent<T> of(
+      T event, String origin, UUID id, Instant instant, boolean local) {
+    return new ReceivedClusterEvent<>(event, origin, id, instant, local);
+  }
+
+  private ReceivedClusterEvent(T event, String origin, Object id, Instant instant, boolean local) {
     this.event = event;
     this.origin = origin;
     this.id = id;
@@ -38,7 +52,7 @@ public final class ReceivedClusterEvent<T> implements ResolvableTypeProvider {
 
   /** Returns the id that {@link ClusterEventPublisher#publish} returned. */
   public String getId() {
-    return id;
+    return id instanceof UUID uuid ? uuid.toString() : (String) id;
   }
 
   /** Returns when the event was published, according to the publishing node's clock. */

@@ -110,6 +110,12 @@ final class EventListeners {
 
   private void deliver(
       ReceivedClusterEvent<?> received, Runners receivers, Observation observation) {
+    ScopedValue.where(delivering, received.getEvent())
+        .run(() -> tellBothForms(received, receivers, observation));
+  }
+
+  private void tellBothForms(
+      ReceivedClusterEvent<?> received, Runners receivers, Observation observation) {
     var event = received.getEvent();
     if (!(publisher instanceof ApplicationContext)
         || event instanceof ApplicationEvent
@@ -126,7 +132,8 @@ final class EventListeners {
   void missed(String sender, Gap.Cause cause) {
     counts.count(Outcome.MISSED, 1);
     var event = new ClusterEventsMissedEvent(source, sender, cause);
-    tell(event, event, Runners.ALL, Observation.NOOP);
+    ScopedValue.where(delivering, event)
+        .run(() -> tell(event, event, Runners.ALL, Observation.NOOP));
   }
 
   private void tell(Object published, Object event, Runners receivers, Observation observation) {
@@ -136,7 +143,7 @@ final class EventListeners {
     awaitRelease();
     boolean interrupted = Thread.currentThread().isInterrupted();
     try (var _ = CodeRun.begin(receivers)) {
-      ScopedValue.where(delivering, event).run(() -> publisher.publishEvent(published));
+      publisher.publishEvent(published);
     } catch (Throwable e) {
       observation.error(e);
       log.error("A listener of {} failed", event.getClass().getSimpleName(), e);

@@ -66,7 +66,7 @@ final class LocalEvents {
     this.losses = losses;
   }
 
-  synchronized void add(Object event, EventMessage message, int encodedBytes) {
+  void add(Object event, EventMessage message, int encodedBytes) {
     var entry =
         new Entry(
             event,
@@ -76,6 +76,14 @@ final class LocalEvents {
             message.trace(),
             encodedBytes + OVERHEAD_BYTES,
             channel.nanoTime());
+    if (enqueue(entry)) {
+      // Not under the lock: the worker often runs at once, and would block on it.
+      channel.execute(this::deliverBatch);
+    }
+  }
+
+  /** Queues an event, and returns whether the caller has to schedule its delivery. */
+  private synchronized boolean enqueue(Entry entry) {
     waiting.add(entry);
     bytes += entry.bytes;
     while (bytes > MOST_BYTES && waiting.size() > 1) {
@@ -90,9 +98,9 @@ final class LocalEvents {
           name.get(),
           MOST_BYTES >> 20);
     }
-    if (!scheduled) {
-      resume();
-    }
+    boolean idle = !scheduled;
+    scheduled = true;
+    return idle;
   }
 
   /** Returns a future that completes when the listeners catch up, or null if the queue is short. */
@@ -169,8 +177,7 @@ final class LocalEvents {
     }
     if (entry != null) {
       var at = Instant.ofEpochMilli(entry.at);
-      var received =
-          new ReceivedClusterEvent<>(entry.event, name.get(), entry.id.toString(), at, true);
+      var received = ReceivedClusterEvent.of(entry.event, name.get(), entry.id, at, true);
       listeners.deliver(received, entry.receivers, entry.trace);
     }
     return entry != null;
