@@ -4,7 +4,10 @@ import static io.memberlist.research.topics.Contender.CHANNEL;
 import static io.memberlist.research.topics.Contender.EVENTS;
 import static io.memberlist.research.topics.Contender.HAZELCAST;
 import static io.memberlist.research.topics.Contender.HAZELCAST_EVENTS;
+import static io.memberlist.research.topics.Contender.JACKSON_ALONE;
 import static io.memberlist.research.topics.Contender.JGROUPS;
+import static io.memberlist.research.topics.Contender.JGROUPS_EVENTS;
+import static io.memberlist.research.topics.Contender.LISTENERS_ALONE;
 import static io.memberlist.research.topics.Contender.NESTED_EVENTS;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
@@ -36,7 +39,8 @@ import org.junit.jupiter.api.function.Executable;
  */
 class ChannelsBenchmark {
 
-  private static final String ALL_ROWS = "json,events,bytes,ask,evictions,loss,receivers";
+  private static final String ALL_ROWS =
+      "jgroups,json,events,bytes,ask,parts,evictions,loss,receivers";
   private static final String ALL_SIZES = "3,8";
   private static final List<String> ROWS = setting("channels.rows", ALL_ROWS);
   private static final List<String> SIZES = setting("channels.members", ALL_SIZES);
@@ -63,12 +67,14 @@ class ChannelsBenchmark {
       throw new IllegalArgumentException("channels.rows=" + ROWS + ": choose from " + ALL_ROWS);
     }
     var parts = new ArrayList<Executable>();
+    parts.add(part(this::jgroups, "jgroups"));
     parts.add(part(this::json, "json"));
     for (var members : SIZES) {
       parts.add(part(() -> events(members), "events"));
       parts.add(part(() -> bytes(members), "bytes"));
       parts.add(part(() -> ask(members), "ask"));
     }
+    parts.add(part(this::parts, "parts"));
     parts.add(part(this::evictions, "evictions"));
     parts.add(part(this::loss, "loss"));
     parts.add(part(this::receivers, "receivers"));
@@ -95,7 +101,23 @@ class ChannelsBenchmark {
     return String.join("\n", compared, alone, costs);
   }
 
-  /** Compares equal work among three members. */
+  /** Compares equal work among three members, with JGroups. */
+  private void jgroups() throws Exception {
+    var results =
+        Comparison.run(
+            List.of(JGROUPS_EVENTS, EVENTS),
+            (contender, pass) -> trial(TopicTrial.class, contender, "3"));
+    ratio(
+        "Spring events a second, beside JGroups with JSON and a Spring listener",
+        "3",
+        results.cells("rate", EVENTS, JGROUPS_EVENTS));
+    ratio(
+        "µs of CPU for each of those events",
+        "3",
+        results.cells("rateCpu", EVENTS, JGROUPS_EVENTS));
+  }
+
+  /** Compares equal work among three members, with Hazelcast. */
   private void json() throws Exception {
     var results =
         Comparison.run(
@@ -200,10 +222,23 @@ class ChannelsBenchmark {
    */
   private static int warmUpRounds(Contender contender, String members) {
     return switch (contender) {
-      case EVENTS, NESTED_EVENTS, HAZELCAST, HAZELCAST_EVENTS ->
+      case EVENTS, NESTED_EVENTS, HAZELCAST, HAZELCAST_EVENTS, JGROUPS_EVENTS ->
           Integer.parseInt(members) <= 3 ? 60 : 120;
       case CHANNEL, JGROUPS -> Integer.parseInt(members) <= 3 ? 30 : 60;
+      case JACKSON_ALONE, LISTENERS_ALONE -> 12;
     };
+  }
+
+  /** Measures the work that an event among three members needs on any transport. */
+  private void parts() throws Exception {
+    row(
+        "for each event among 3 instances, Jackson by itself (one write, two reads) takes",
+        trial(TopicTrial.class, JACKSON_ALONE, "3").get("rateCpu"),
+        "µs of CPU");
+    row(
+        "for each such event, Spring's listener by itself (three calls) takes",
+        trial(TopicTrial.class, LISTENERS_ALONE, "3").get("rateCpu"),
+        "µs of CPU");
   }
 
   private void evictions() throws Exception {

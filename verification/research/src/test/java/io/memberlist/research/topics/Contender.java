@@ -12,11 +12,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jgroups.BytesMessage;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
 import org.jgroups.Receiver;
-import tools.jackson.databind.json.JsonMapper;
 
 /** What is compared. Each is kept on loopback, and otherwise has its defaults unless noted. */
 enum Contender {
@@ -51,28 +52,20 @@ enum Contender {
     }
   },
 
-  /**
-   * The work of {@link #EVENTS} on a topic: the other members read JSON and pass the event to a
-   * Spring listener, and the publisher's own listener gets the object.
-   */
+  /** The work of {@link #EVENTS} on a topic. */
   HAZELCAST_EVENTS {
     @Override
     Topic start(int members, Subscribers subscribers) {
       var instances = startHazelcast(members);
       for (var each : instances.subList(1, members)) {
-        var context = SpringCluster.listenerAlone(subscribers, true);
-        var reader = new JsonMapper().readerFor(PriceChanged.class);
+        var receiver = JsonEvents.receiver(subscribers);
         each.<byte[]>getTopic(NAME)
-            .addMessageListener(
-                m -> context.publishEvent(reader.<PriceChanged>readValue(m.getMessageObject())));
+            .addMessageListener(m -> {
+              var json = m.getMessageObject();
+              receiver.receive(json, 0, json.length);
+            });
       }
-      var own = SpringCluster.listenerAlone(subscribers, false);
-      var writer = new JsonMapper().writerFor(PriceChanged.class);
-      var topic = instances.get(0).<byte[]>getTopic(NAME);
-      return SpringCluster.topic(event -> {
-        topic.publish(writer.writeValueAsBytes(event));
-        own.publishEvent(event);
-      });
+      return JsonEvents.topic(subscribers, instances.get(0).<byte[]>getTopic(NAME)::publish);
     }
   },
 
@@ -100,22 +93,50 @@ enum Contender {
   JGROUPS {
     @Override
     Topic start(int members, Subscribers subscribers) throws Exception {
-      // The default queue overflows, and repairing what it drops takes nearly all the time.
-      System.setProperty("jgroups.bundler.capacity", "131072");
-      var channels = new ArrayList<JChannel>();
-      for (int i = 0; i < members; i++) {
-        var channel = JGroupsStack.onLoopback(FIRST_PORT + i, FIRST_PORT);
-        LongConsumer subscriber = i == 0 ? number -> {} : subscribers.add();
-        channel.setReceiver(receiver(subscriber));
-        channels.add(channel.connect(NAME));
-      }
-      channels.forEach(
-          each -> Subscribers.await(() -> each.getView().size() == members, "the members"));
-      var channel = channels.get(0);
-      return number ->
-          channel.send(
-              new BytesMessage(null, Topic.message(number))
-                  .setFlag(Message.TransientFlag.DONT_LOOPBACK));
+      var sender =
+          startJGroups(
+              members,
+              () -> {
+                var subscriber = subscribers.add();
+                return (bytes, offset, _) ->
+                    subscriber.accept(ByteBuffer.wrap(bytes).getLong(offset));
+              });
+      return number -> sender.send(Topic.message(number));
+    }
+  },
+
+  /** The work of {@link #EVENTS} on that stack. */
+  JGROUPS_EVENTS {
+    @Override
+    Topic start(int members, Subscribers subscribers) throws Exception {
+      var sender = startJGroups(members, () -> JsonEvents.receiver(subscribers));
+      return JsonEvents.topic(subscribers, sender);
+    }
+  },
+
+  /** Only Jackson's part of an event, on one thread: a write, and a read for each other member. */
+  JACKSON_ALONE {
+    @Override
+    Topic start(int members, Subscribers subscribers) {
+      var writer = JsonEvents.writer();
+      var reader = JsonEvents.reader();
+      var others = Stream.generate(subscribers::add).limit(members - 1).toList();
+      return SpringCluster.topic(event -> {
+        var json = writer.writeValueAsBytes(event);
+        others.forEach(each -> each.accept(reader.<PriceChanged>readValue(json).number()));
+      });
+    }
+  },
+
+  /** Only Spring's part of an event, on one thread: a call of each member's listener. */
+  LISTENERS_ALONE {
+    @Override
+    Topic start(int members, Subscribers subscribers) {
+      var contexts =
+          Stream.generate(() -> SpringCluster.listenerAlone(subscribers, false))
+              .limit(members)
+              .toList();
+      return SpringCluster.topic(event -> contexts.forEach(each -> each.publishEvent(event)));
     }
   };
 
@@ -155,11 +176,31 @@ enum Contender {
     return config;
   }
 
-  private static Receiver receiver(LongConsumer subscriber) {
+  /** Returns what sends from the first member to the others, each of which gets a receiver. */
+  private static Topic.Sender startJGroups(int members, Supplier<Topic.Receiver> receivers)
+      throws Exception {
+    // The default queue overflows, and repairing what it drops takes nearly all the time.
+    System.setProperty("jgroups.bundler.capacity", "131072");
+    var channels = new ArrayList<JChannel>();
+    for (int i = 0; i < members; i++) {
+      var channel = JGroupsStack.onLoopback(FIRST_PORT + i, FIRST_PORT);
+      if (i > 0) {
+        channel.setReceiver(receiver(receivers.get()));
+      }
+      channels.add(channel.connect(NAME));
+    }
+    channels.forEach(
+        each -> Subscribers.await(() -> each.getView().size() == members, "the members"));
+    var channel = channels.get(0);
+    return bytes ->
+        channel.send(new BytesMessage(null, bytes).setFlag(Message.TransientFlag.DONT_LOOPBACK));
+  }
+
+  private static Receiver receiver(Topic.Receiver receiver) {
     return new Receiver() {
       @Override
       public void receive(Message message) {
-        subscriber.accept(ByteBuffer.wrap(message.getArray()).getLong(message.getOffset()));
+        receiver.receive(message.getArray(), message.getOffset(), message.getLength());
       }
     };
   }

@@ -6,7 +6,6 @@ import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -15,6 +14,7 @@ import org.springframework.context.event.DefaultEventListenerFactory;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.event.EventListenerMethodProcessor;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.util.function.ThrowingConsumer;
 
 /** Instances of a Spring Boot application in this process. */
 final class SpringCluster {
@@ -85,7 +85,7 @@ final class SpringCluster {
   }
 
   /** Returns a topic that passes its events to the publisher. */
-  static Topic topic(Consumer<PriceChanged> publisher) {
+  static Topic topic(ThrowingConsumer<PriceChanged> publisher) {
     return new Topic() {
       @Override
       public void publish(long number) {

@@ -10,6 +10,16 @@ interface Topic {
 
   int LARGE_BYTES = 50_000;
 
+  /** Sends bytes to the other members. */
+  interface Sender {
+    void send(byte[] bytes) throws Exception;
+  }
+
+  /** Takes a message where it lies, so that no contender has to copy it. */
+  interface Receiver {
+    void receive(byte[] bytes, int offset, int length);
+  }
+
   void publish(long number) throws Exception;
 
   default void publishLarge(long number) {

@@ -72,7 +72,7 @@ final class TopicTrial {
 
   private void measure(int warmUpRounds, List<String> measures) throws Exception {
     measureFlood("cold", "cold", COLD_ROUNDS);
-    flood("warm-up", warmUpRounds - COLD_ROUNDS);
+    warmUp("warm-up", warmUpRounds - COLD_ROUNDS);
     double rate = measureFlood("rate", "measured", ROUNDS);
     if (measures.contains("paced")) {
       window = PACED_WINDOW;
@@ -100,6 +100,24 @@ final class TopicTrial {
     }
   }
 
+  /**
+   * Floods for the first half of each round and pauses for the second, because a flood that fills
+   * all cores starves the JIT compilers. The last third of the rounds has no pauses, because a
+   * lasting flood takes paths that have to be compiled too.
+   */
+  private void warmUp(String phase, int rounds) throws Exception {
+    int paused = rounds * 2 / 3;
+    long start = System.nanoTime();
+    for (int round = 1; round <= paused; round++) {
+      long end = start + round * roundNanos;
+      var before = progress();
+      publishUntil(end - roundNanos / 2);
+      TrialProcess.logRound(phase, round, progress().rateSince(before));
+      TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
+    }
+    flood("settling", rounds - paused);
+  }
+
   /** Reports the rate of a flood, and the CPU time of the whole process for each message. */
   private double measureFlood(String name, String phase, int rounds) throws Exception {
     var start = progress();
@@ -112,7 +130,7 @@ final class TopicTrial {
   private void measureLarge() throws Exception {
     large = true;
     window = LARGE_WINDOW;
-    flood("large warm-up", ROUNDS);
+    warmUp("large warm-up", ROUNDS);
     measureFlood("large", "large measured", ROUNDS);
     subscribers.awaitReceived(published);
     large = false;
@@ -143,9 +161,7 @@ final class TopicTrial {
     var start = progress();
     var last = start;
     for (int round = 1; round <= rounds; round++) {
-      while (System.nanoTime() - start.nanos() < round * roundNanos) {
-        publishStride();
-      }
+      publishUntil(start.nanos() + round * roundNanos);
       var now = progress();
       TrialProcess.logRound(phase, round, now.rateSince(last));
       last = now;
@@ -156,6 +172,12 @@ final class TopicTrial {
   private Progress progress() {
     var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     return new Progress(subscribers.receivedByAll(), System.nanoTime(), system.getProcessCpuTime());
+  }
+
+  private void publishUntil(long end) throws Exception {
+    while (end - System.nanoTime() > 0) {
+      publishStride();
+    }
   }
 
   private void publishStride() throws Exception {
