@@ -16,5 +16,7 @@ s/\.on(Method|Constructor)Invocation\(/.on\1(/
   s/Value(Serializer|Deserializer)/Json\1/g
   s/SerializationContext/SerializerProvider/g
   s/BeanDescription\.Supplier/BeanDescription/g
+  s/writeName/writeFieldName/
+  s/ser\.std\.Simple/ser.impl.Simple/
   s/core\.json\.JsonFactory/core.JsonFactory/
 }

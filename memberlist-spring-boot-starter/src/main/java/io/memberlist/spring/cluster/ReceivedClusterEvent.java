@@ -2,7 +2,6 @@ package io.memberlist.spring.cluster;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.time.Instant;
-import java.util.UUID;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.ResolvableTypeProvider;
 
@@ -15,24 +14,11 @@ public final class ReceivedClusterEvent<T> implements ResolvableTypeProvider {
 
   private final T event;
   private final String origin;
-
-  /** A string or a UUID. */
-  private final Object id;
-
+  private final String id;
   private final Instant instant;
   private final boolean local;
 
   public ReceivedClusterEvent(T event, String origin, String id, Instant instant, boolean local) {
-    this(event, origin, (Object) id, instant, local);
-  }
-
-  /** Like the constructor, but turns the id into a string only when it is asked for. */
-  public static <T> ReceivedClusterEvent<T> of(
-      T event, String origin, UUID id, Instant instant, boolean local) {
-    return new ReceivedClusterEvent<>(event, origin, id, instant, local);
-  }
-
-  private ReceivedClusterEvent(T event, String origin, Object id, Instant instant, boolean local) {
     this.event = event;
     this.origin = origin;
     this.id = id;
@@ -52,7 +38,7 @@ public final class ReceivedClusterEvent<T> implements ResolvableTypeProvider {
 
   /** Returns the id that {@link ClusterEventPublisher#publish} returned. */
   public String getId() {
-    return id instanceof UUID uuid ? uuid.toString() : (String) id;
+    return id;
   }
 
   /** Returns when the event was published, according to the publishing node's clock. */

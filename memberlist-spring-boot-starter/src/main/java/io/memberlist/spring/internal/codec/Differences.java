@@ -5,10 +5,8 @@ import io.memberlist.spring.internal.codec.Shape.Slot;
 import io.memberlist.spring.internal.spi.FormattedValues;
 import io.memberlist.spring.internal.spi.Layout.Mask;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ObjectUtils;
 
 /**
  * Finds the first place where a copy differs from the value that was sent, in a value or a class.
@@ -38,9 +37,6 @@ final class Differences {
   private static final Slot ROOT =
       new Slot("the value", Declared.CLASSES, Mask.NONE, null, null, null);
 
-  /** How far below an element of a set its hash code looks. */
-  private static final int HASH_DEPTH = 2;
-
   private final ShownValue shown;
   private final JsonView view;
 
@@ -49,12 +45,15 @@ final class Differences {
    */
   private final IdentityHashMap<Object, Object> originals = new IdentityHashMap<>();
 
+  private final Pairing pairing;
+
   /** Counts the hidden and masked values that were passed. */
   private int hidden;
 
   private Differences(ShownValue shown) {
     this.shown = shown;
     view = shown.view;
+    pairing = new Pairing(view);
   }
 
   static @Nullable String first(ShownValue shown, Object copy) throws Exception {
@@ -122,10 +121,11 @@ final class Differences {
     if (FormattedValues.include(sent.getClass())) {
       return false;
     }
-    boolean custom = view.shapeOf(sent.getClass(), null).layout().isCustom();
+    var layout = view.shapeOf(sent.getClass(), null).layout();
+    boolean custom = layout.isCustom();
     boolean masked =
         sent instanceof String && copy instanceof String text
-            ? (custom || at.mask() != Mask.NONE) && shown.shows(text)
+            ? (custom || layout.isCustomKey() || at.mask() != Mask.NONE) && shown.shows(text)
             : custom && !(copy instanceof String) && view.showsAlike(sent, copy);
     hidden += masked ? 1 : 0;
     return masked;
@@ -164,6 +164,7 @@ final class Differences {
     if (originals.put(copy, sent) == sent) {
       return null;
     }
+    pairing.enter(sent, copy);
     int hiddenBefore = hidden;
     hidden += shape.hides() ? 1 : 0;
     String found = null;
@@ -173,6 +174,7 @@ final class Differences {
     if (found == null && hidden == hiddenBefore && !shape.unseen().isEmpty()) {
       found = compareUnseen(sent, copy, shape);
     }
+    pairing.leave();
     if (found != null) {
       originals.remove(copy);
     }
@@ -185,30 +187,27 @@ final class Differences {
     if (sources != null && value != null && sources.sent(value) != value) {
       return null;
     }
-    var arrived = orElse(slot, copy, slot.fieldOf(copy));
+    var arrived = slot.ofCopy(copy);
     boolean simple = SimpleValues.include(value);
-    if (!simple && isHiddenByMask(sent, copy, slot, value)) {
+    // What may be hidden is asked for before it is touched, since it may load itself.
+    boolean mayBeHidden =
+        slot.mask() == Mask.SERIALIZER
+            || (slot.mask() == Mask.FILTER && ObjectUtils.isEmpty(arrived));
+    if (!simple && mayBeHidden && isHiddenByMask(sent, copy, slot, value)) {
       return null;
     }
     var found = compare(value, arrived, slot, slot.declared());
-    if (found == null || !simple) {
+    if (found == null || (!simple && mayBeHidden)) {
       return found;
     }
     // The getter may depend on the time or on a hidden field, or may mask its own text.
     var field = slot.fieldOf(copy);
     boolean kept =
-        slot.field() != null
+        simple
+            && slot.field() != null
             && (SimpleValues.areEqual(slot.fieldOf(sent), field)
                 || (value instanceof String && value.equals(field)));
     return kept || isHiddenByMask(sent, copy, slot, value) ? null : found;
-  }
-
-  private static @Nullable Object orElse(Slot slot, Object copy, @Nullable Object other) {
-    try {
-      return slot.of(copy);
-    } catch (Exception _) {
-      return other; // The getter needs a field that is empty.
-    }
   }
 
   /** Asks the JSON whether the property is left out, or whether the copy has all that it shows. */
@@ -242,7 +241,7 @@ final class Differences {
     boolean bare = shape.stored().stream().allMatch(each -> each.sources() != null);
     for (var slot : bare ? shape.unseen() : shape.computed()) {
       var value = slot.of(sent);
-      var found = compare(value, orElse(slot, copy, null), slot, slot.declared());
+      var found = compare(value, slot.ofCopy(copy), slot, slot.declared());
       if (found != null && compare(value, slot.of(sent), slot, slot.declared()) == null) {
         return found;
       }
@@ -250,7 +249,7 @@ final class Differences {
     return null;
   }
 
-  private static @Nullable Collection<?> elementsOf(Object value) {
+  static @Nullable Collection<?> elementsOf(Object value) {
     return switch (value) {
       case Collection<?> all -> all;
       case Map<?, ?> map -> map.entrySet();
@@ -273,75 +272,22 @@ final class Differences {
   private @Nullable String compareAll(
       Object sent, Collection<?> all, Object copy, Slot at, Declared declared) throws Exception {
     var copies = Objects.requireNonNull(elementsOf(copy));
+    // Elements that differ only in what is hidden arrive as one.
+    if ((sent instanceof Map || sent instanceof Set || copy instanceof Set)
+        && copies.size() <= all.size()
+        && pairing.allArrive(
+            all, copies, at, (one, other) -> compare(one, other, at, declared) == null)) {
+      return null;
+    }
     String found = all.size() == copies.size() ? null : elements(at);
     var next = copies.iterator();
     for (var each = all.iterator(); found == null && each.hasNext(); ) {
       found = compare(each.next(), next.next(), at, declared);
     }
-    boolean unordered = sent instanceof Map || sent instanceof Set || copy instanceof Set;
-    // Elements that differ only in what is hidden arrive as one.
-    return found != null
-            && unordered
-            && copies.size() <= all.size()
-            && allArrive(all, copies, at, declared)
-        ? null
-        : found;
+    return found;
   }
 
   private static String elements(Slot at) {
     return "another number of elements in " + at.name();
-  }
-
-  private boolean allArrive(Collection<?> all, Collection<?> copies, Slot at, Declared declared)
-      throws Exception {
-    var byHash = new HashMap<Integer, List<@Nullable Object>>();
-    for (var each : copies) {
-      byHash.computeIfAbsent(hash(each, at, HASH_DEPTH), _ -> new ArrayList<>()).add(each);
-    }
-    for (var each : all) {
-      var likely = byHash.getOrDefault(hash(each, at, HASH_DEPTH), List.of());
-      if (!isAmong(each, likely, at, declared) && !isAmong(each, copies, at, declared)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private boolean isAmong(@Nullable Object sent, Collection<?> copies, Slot at, Declared declared)
-      throws Exception {
-    for (var each : copies) {
-      if (compare(sent, each, at, declared) == null) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Returns a number that an element likely shares with its copy, and with few others. */
-  private int hash(@Nullable Object value, Slot at, int depth) throws Exception {
-    if (value == null || depth < 0 || SimpleValues.include(value)) {
-      return SimpleValues.hash(value);
-    }
-    if (value instanceof Map.Entry<?, ?> entry) {
-      return hash(entry.getKey(), at, depth);
-    }
-    var shape = view.shapeOf(value.getClass(), at.property());
-    if (shape.layout().isCustom() || (!shape.isBean() && elementsOf(value) == null)) {
-      return Arrays.hashCode(view.show(value));
-    }
-    int hash = 0;
-    var elements = elementsOf(value);
-    if (elements != null) {
-      for (var each : elements) {
-        hash += hash(each, at, depth - 1);
-      }
-      return hash;
-    }
-    for (var slot : shape.stored()) {
-      if (slot.mask() == Mask.NONE && !slot.isFormatted()) {
-        hash = 31 * hash + hash(orElse(slot, value, null), slot, depth - 1);
-      }
-    }
-    return hash;
   }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
@@ -20,7 +21,7 @@ enum Plainness {
    */
   PLAIN,
 
-  /** The same, but with annotations that mask nothing. The mapper hides only what they hide. */
+  /** The same, but with further getters or with annotations that alone decide what is hidden. */
   ANNOTATED,
 
   /** Only its JSON tells what a value hides. */
@@ -29,45 +30,59 @@ enum Plainness {
   /** Decides for one mapper of the application, or for none. */
   static Plainness of(ResolvableType type, @Nullable JsonView view) {
     try {
-      if (!new RecordClusterEventCodec().supportsValue(type)
-          || (view != null && isCustomized(type, view, null, null))) {
+      if (!new RecordClusterEventCodec().supportsValue(type)) {
         return UNKNOWN;
       }
+      var inJson = view == null ? PLAIN : compare(type, view, null, null);
+      return inJson == PLAIN && isAnnotated(type) ? ANNOTATED : inJson;
     } catch (RuntimeException _) {
       return UNKNOWN; // A mapper cannot write the type, as writing will show.
     }
-    return isAnnotated(type) ? ANNOTATED : PLAIN;
   }
 
   /** Compares the two mappers. The record codec supports no recursive type, so this ends. */
-  private static boolean isCustomized(
+  private static Plainness compare(
       ResolvableType type, JsonView view, @Nullable Property holder, @Nullable Property inCommon) {
     var raw = ClassUtils.resolvePrimitiveIfNecessary(type.toClass());
     if (FormattedValues.include(raw)) {
-      return false;
+      return PLAIN;
     }
     var own = view.exact.layout(raw, holder);
     var common = view.common.layout(raw, inCommon);
     if (!raw.isRecord()) {
       return own.serializer() != common.serializer()
-          || partsOf(type).anyMatch(each -> isCustomized(each, view, holder, inCommon));
+              || own.keySerializer() != common.keySerializer()
+          ? UNKNOWN
+          : partsOf(type)
+              .map(each -> compare(each, view, holder, inCommon))
+              .reduce(PLAIN, Plainness::and);
     }
     var shown = own.properties();
     var commonly = common.properties();
     if (shown == null || commonly == null || shown.size() != commonly.size()) {
-      return true;
+      return UNKNOWN;
     }
     var accessors = Stream.of(raw.getRecordComponents()).map(it -> it.getAccessor()).toList();
+    var found = PLAIN;
     for (var each : shown) {
       var same = commonly.stream().filter(it -> it.member().equals(each.member())).findAny();
-      if (same.isEmpty()
-          || each.mask() != Mask.NONE
-          || !(each.member() instanceof Method getter && accessors.contains(getter))
-          || isCustomized(ResolvableType.forMethodReturnType(getter), view, each, same.get())) {
-        return true;
+      if (same.isEmpty() || each.mask() != Mask.NONE || !(each.member() instanceof Method getter)) {
+        return UNKNOWN;
       }
+      if (!accessors.contains(getter)) {
+        if (!BeanUtils.isSimpleValueType(getter.getReturnType())) {
+          return UNKNOWN;
+        }
+        found = found.and(ANNOTATED);
+      }
+      found =
+          found.and(compare(ResolvableType.forMethodReturnType(getter), view, each, same.get()));
     }
-    return false;
+    return found;
+  }
+
+  private Plainness and(Plainness other) {
+    return compareTo(other) >= 0 ? this : other;
   }
 
   private static boolean isAnnotated(ResolvableType type) {

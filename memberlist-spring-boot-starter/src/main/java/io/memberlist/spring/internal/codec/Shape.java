@@ -46,24 +46,28 @@ record Shape(
     static Declared of(ResolvableType type, int depth) {
       var raw = type.toClass();
       if (raw == Object.class || depth == DEEPEST) {
-        return type.getType() instanceof TypeVariable ? VARIABLE : depth == 0 ? OBJECT : DATA;
+        return isOwnVariable(type) ? VARIABLE : depth == 0 ? OBJECT : DATA;
       }
-      if (Map.class.isAssignableFrom(raw)) {
-        var inside = Stream.of(0, 1).map(i -> of(type.asMap().getGeneric(i), depth + 1));
-        return inside.anyMatch(DATA::equals) || isRaw(type) ? DATA : CLASSES;
+      if (raw.isArray()) {
+        return of(type.getComponentType(), depth + 1);
       }
-      if (Collection.class.isAssignableFrom(raw) || raw == Optional.class) {
-        var inside =
-            of((raw == Optional.class ? type : type.asCollection()).getGeneric(), depth + 1);
-        return isRaw(type)
-            ? DATA
-            : raw == Collection.class && inside == VARIABLE ? CLASSES : inside;
+      boolean map = Map.class.isAssignableFrom(raw);
+      if (!map && !Collection.class.isAssignableFrom(raw) && raw != Optional.class) {
+        return CLASSES;
       }
-      return raw.isArray() ? of(type.getComponentType(), depth + 1) : CLASSES;
+      var container =
+          isOfPlatform(raw) && type.hasGenerics() ? type : map ? type.asMap() : type.asCollection();
+      var inside = Stream.of(container.getGenerics()).map(each -> of(each, depth + 1)).toList();
+      if (inside.contains(DATA)) {
+        return DATA;
+      }
+      return inside.contains(VARIABLE) && !map && raw != Collection.class ? VARIABLE : CLASSES;
     }
 
-    private static boolean isRaw(ResolvableType type) {
-      return type.getType() instanceof Class<?> raw && raw.getTypeParameters().length > 0;
+    /** A raw container, or a subclass of one, shows the JDK's variables in place of Object. */
+    private static boolean isOwnVariable(ResolvableType type) {
+      return type.getType() instanceof TypeVariable<?> variable
+          && !(variable.getGenericDeclaration() instanceof Class<?> owner && isOfPlatform(owner));
     }
   }
 
@@ -85,6 +89,14 @@ record Shape(
 
     @Nullable Object of(Object bean) throws Exception {
       return property != null ? property.getter().get(bean) : fieldOf(bean);
+    }
+
+    @Nullable Object ofCopy(Object copy) {
+      try {
+        return of(copy);
+      } catch (Exception _) {
+        return fieldOf(copy); // The getter needs a field that is empty.
+      }
     }
 
     @Nullable Object fieldOf(Object bean) {
@@ -117,7 +129,7 @@ record Shape(
       if (EventSources.isSource(type, each.member().getName())) {
         var name = type.getSimpleName() + ".source";
         stored.add(
-            new Slot(name, Declared.VARIABLE, Mask.FILTER, each, null, new EventSources(type)));
+            new Slot(name, Declared.OBJECT, Mask.FILTER, each, null, new EventSources(type)));
       } else if (field != null && Modifier.isTransient(field.getModifiers())) {
         hides = true;
       } else if (each.member().getDeclaringClass() != ApplicationEvent.class) {
@@ -168,12 +180,16 @@ record Shape(
     return type.getName().startsWith("java.") || type.getName().startsWith("sun.");
   }
 
-  /** Also pairs {@code isPaid()} with a field {@code isPaid}, which Jackson does not. */
+  /** Also pairs getters with fields such as {@code isPaid} or {@code mName}, unlike Jackson. */
   private static boolean shows(Property property, Field field) {
     var member = property.member().getName();
+    var names =
+        Stream.of(field.getName(), field.getName().replaceFirst("^m(?=\\p{Lu})", ""))
+            .map(HiddenComponents::keyOf)
+            .toList();
     return Stream.of(member, member.replaceFirst("^(get|is)", ""), String.valueOf(property.name()))
         .map(HiddenComponents::keyOf)
-        .anyMatch(HiddenComponents.keyOf(field.getName())::equals);
+        .anyMatch(names::contains);
   }
 
   /** A field that is not shown is hidden on purpose if it says so, or if Jackson would show it. */

@@ -1,12 +1,15 @@
 package io.memberlist.spring.internal.codec;
 
+import io.memberlist.cluster.internal.codec.TooLargeException;
 import io.memberlist.spring.internal.spi.JsonFailure;
-import java.io.OutputStream;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -48,18 +51,36 @@ final class ShownValue {
     }
   }
 
-  /** Like {@link #isCommon}, but also true if this Jackson cannot write the value at all. */
+  /**
+   * Like {@link #isCommon}, but names and their order may differ. It is also true if this Jackson
+   * cannot write the value at all.
+   */
   boolean hidesNothing() {
+    byte[] all;
     try {
-      return isCommon();
-    } catch (JsonFailure e) {
+      all = JsonClusterEventCodec.write(view.common, value, type, limit);
+    } catch (JsonFailure | TooLargeException _) {
       try {
-        view.common.write(value, type, OutputStream.nullOutputStream());
+        json();
+        return false;
       } catch (JsonFailure _) {
         return true;
       }
-      throw e;
     }
+    return Arrays.equals(all, json())
+        || Objects.equals(unnamed(view.dataOf(all)), unnamed(view.dataOf(json())));
+  }
+
+  /** Returns JSON data with names that no usual naming strategy changes. */
+  private static @Nullable Object unnamed(@Nullable Object data) {
+    if (data instanceof Map<?, ?> fields) {
+      var same = new HashMap<String, List<@Nullable Object>>();
+      fields.forEach((name, each) ->
+          same.computeIfAbsent(HiddenComponents.keyOf(name.toString()), _ -> new ArrayList<>())
+              .add(unnamed(each)));
+      return same;
+    }
+    return data instanceof List<?> all ? all.stream().map(ShownValue::unnamed).toList() : data;
   }
 
   /** Returns a copy in which hidden fields are empty, and masks are applied. */

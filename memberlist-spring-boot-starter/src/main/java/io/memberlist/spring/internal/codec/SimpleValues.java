@@ -15,6 +15,7 @@ final class SimpleValues {
         @Override
         protected Boolean computeValue(Class<?> type) {
           return Enum.class.isAssignableFrom(type)
+              || type == StackTraceElement.class
               || (type.isArray() && type.componentType().isPrimitive())
               || (Shape.isOfPlatform(type)
                   && (BeanUtils.isSimpleValueType(type) || Calendar.class.isAssignableFrom(type)));
@@ -32,6 +33,10 @@ final class SimpleValues {
     return switch (copy) {
       case null -> sent == null;
       case String text -> text.equals(sent);
+      case StackTraceElement frame -> // Jackson 2 does not read its module.
+          sent instanceof StackTraceElement other
+              && frame.getClassName().equals(other.getClassName())
+              && frame.getLineNumber() == other.getLineNumber();
       case Calendar time -> sent instanceof Calendar other && time.compareTo(other) == 0;
       default ->
           lacksEquals(copy)

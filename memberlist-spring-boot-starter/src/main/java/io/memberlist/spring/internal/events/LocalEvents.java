@@ -177,7 +177,8 @@ final class LocalEvents {
     }
     if (entry != null) {
       var at = Instant.ofEpochMilli(entry.at);
-      var received = ReceivedClusterEvent.of(entry.event, name.get(), entry.id, at, true);
+      var received =
+          new ReceivedClusterEvent<>(entry.event, name.get(), entry.id.toString(), at, true);
       listeners.deliver(received, entry.receivers, entry.trace);
     }
     return entry != null;

@@ -9,20 +9,14 @@ import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedClass;
-import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotationIntrospectorPair;
-import tools.jackson.databind.util.NameTransformer;
 
 /** Applies {@link CompleteAnnotations} to what a mapper's own introspector finds. */
 final class CompleteIntrospector extends AnnotationIntrospectorPair {
   private static final long serialVersionUID = 1L;
 
-  private final boolean unwraps;
-
-  /** Unless it {@code unwraps}, it ignores {@code @JsonUnwrapped}, which cannot show a null. */
-  CompleteIntrospector(AnnotationIntrospector own, boolean unwraps) {
+  CompleteIntrospector(AnnotationIntrospector own) {
     super(own, AnnotationIntrospector.nopInstance());
-    this.unwraps = unwraps;
   }
 
   @Override
@@ -39,12 +33,6 @@ final class CompleteIntrospector extends AnnotationIntrospectorPair {
   @Override
   public JsonInclude.@Nullable Value findPropertyInclusion(MapperConfig<?> config, Annotated at) {
     return CompleteAnnotations.of(super.findPropertyInclusion(config, at));
-  }
-
-  @Override
-  public @Nullable NameTransformer findUnwrappingNameTransformer(
-      MapperConfig<?> config, AnnotatedMember at) {
-    return unwraps ? super.findUnwrappingNameTransformer(config, at) : null;
   }
 
   @Override

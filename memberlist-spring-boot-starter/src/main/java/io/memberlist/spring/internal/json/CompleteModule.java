@@ -15,6 +15,7 @@ import tools.jackson.core.util.JsonGeneratorDelegate;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
@@ -40,6 +41,12 @@ final class CompleteModule extends SimpleModule {
     setDefaultNullValueSerializer(NullSerializer.instance);
   }
 
+  @Override
+  public void setupModule(SetupContext context) {
+    super.setupModule(context);
+    context.addValueInstantiators(new DirectConstructors());
+  }
+
   private static final class Writing extends ValueSerializerModifier {
     private static final long serialVersionUID = 1L;
 
@@ -56,6 +63,17 @@ final class CompleteModule extends SimpleModule {
     public ValueSerializer<?> modifySerializer(
         SerializationConfig config, BeanDescription.Supplier bean, ValueSerializer<?> found) {
       return bean.getBeanClass() == String.class && !Layout.isOfJackson(found.getClass())
+          ? new Texts(found)
+          : found;
+    }
+
+    @Override
+    public ValueSerializer<?> modifyKeySerializer(
+        SerializationConfig config,
+        JavaType type,
+        BeanDescription.Supplier bean,
+        ValueSerializer<?> found) {
+      return type.hasRawClass(String.class) && !Layout.isOfJackson(found.getClass())
           ? new Texts(found)
           : found;
     }
@@ -78,7 +96,7 @@ final class CompleteModule extends SimpleModule {
     }
   }
 
-  /** Runs the application's serializer of all strings. */
+  /** Runs the application's serializer of all strings, or of all keys that are strings. */
   private static final class Texts extends ValueSerializer<Object> {
     private final ValueSerializer<Object> own;
 
@@ -117,6 +135,11 @@ final class CompleteModule extends SimpleModule {
     @Override
     public JsonGenerator writeString(@Nullable String shown) {
       return super.writeString(escapes.undo(shown));
+    }
+
+    @Override
+    public JsonGenerator writeName(String shown) {
+      return super.writeName(escapes.undoInKey(shown));
     }
   }
 

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.core.util.JsonpCharacterEscapes;
 import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationFeature;
@@ -29,6 +31,7 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.introspect.MixInResolver;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
@@ -38,6 +41,9 @@ import tools.jackson.databind.ser.std.ToEmptyObjectSerializer;
 
 /** Reads and writes JSON with Jackson 3. {@code Jackson2Mapping} is its twin. */
 public final class Jackson3Mapping implements JsonMapping {
+
+  /** The default pool allocates for each use. Further threads get buffers that are not kept. */
+  private static final int POOLED_BUFFERS = 32;
 
   private final JsonMapper mapper;
 
@@ -72,8 +78,9 @@ public final class Jackson3Mapping implements JsonMapping {
    * that different versions of a type stay compatible.
    */
   public static JsonMapping standard() {
+    var buffers = JsonRecyclerPools.newBoundedPool(POOLED_BUFFERS);
     return new Jackson3Mapping(
-        JsonMapper.builder()
+        JsonMapper.builder(JsonFactory.builder().recyclerPool(buffers).build())
             .findAndAddModules()
             .addModule(new NodeModule()) // the thread's class loader may not find this module
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -120,13 +127,13 @@ public final class Jackson3Mapping implements JsonMapping {
 
   @Override
   public JsonMapping complete() {
-    return new Jackson3Mapping(complete(true), false);
+    return new Jackson3Mapping(completed(), false);
   }
 
-  private JsonMapper.Builder complete(boolean unwraps) {
+  private JsonMapper.Builder completed() {
     var annotations = mapper.serializationConfig().getAnnotationIntrospector();
     return rebuild(mapper)
-        .annotationIntrospector(new CompleteIntrospector(annotations, unwraps))
+        .annotationIntrospector(new CompleteIntrospector(annotations))
         .addModule(new CompleteModule())
         .enable(MapperFeature.DETECT_PARAMETER_NAMES, MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
         .changeDefaultVisibility(all -> all.withCreatorVisibility(Visibility.ANY))
@@ -139,7 +146,7 @@ public final class Jackson3Mapping implements JsonMapping {
   @Override
   public JsonMapping exact(JsonMapping common) {
     var model = ((Jackson3Mapping) common).mapper;
-    var builder = complete(false).addModule(new ExactModule(model));
+    var builder = completed().addModule(new ExactModule(model));
     for (var feature : EnumFeature.values()) {
       builder.configure(feature, model.serializationConfig().isEnabled(feature));
     }
@@ -187,10 +194,11 @@ public final class Jackson3Mapping implements JsonMapping {
     mapper.acceptJsonFormatVisitor(Object.class, visitor);
     var within = holder == null ? null : (BeanProperty) holder.writer();
     var serializer = visitor.getContext().findPrimaryPropertySerializer(type, within);
+    var keys = visitor.getContext().findKeySerializer(type, null).getClass();
     boolean bean =
         serializer instanceof BeanSerializerBase || serializer instanceof ToEmptyObjectSerializer;
     if (!bean || !Layout.isOfJackson(serializer.getClass())) {
-      return new Layout(serializer.getClass(), null);
+      return new Layout(serializer.getClass(), keys, null);
     }
     var properties = new ArrayList<Layout.Property>();
     for (var all = serializer.properties(); all.hasNext(); ) {
@@ -198,7 +206,7 @@ public final class Jackson3Mapping implements JsonMapping {
         properties.add(MaskedProperty.describe(each, mapper.serializationConfig()));
       }
     }
-    return new Layout(serializer.getClass(), properties);
+    return new Layout(serializer.getClass(), keys, properties);
   }
 
   @Override
@@ -231,7 +239,8 @@ public final class Jackson3Mapping implements JsonMapping {
   }
 
   private static JsonFailure failure(JacksonException e) {
+    var path = e.getPath().stream().map(at -> JsonFailure.step(at.from(), at.getPropertyName()));
     return new JsonFailure(
-        e, e.getPath().stream().map(step -> JsonFailure.step(step.from(), step.getPropertyName())));
+        e, e instanceof InvalidDefinitionException it ? it.getType() : null, path);
   }
 }

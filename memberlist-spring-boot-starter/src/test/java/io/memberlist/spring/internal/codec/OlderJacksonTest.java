@@ -22,6 +22,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.SpringBootVersion;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
@@ -87,6 +89,27 @@ class OlderJacksonTest {
     assertThat(from.read(from.write(new Paid(1999L)), Paid.class).cents()).isEqualTo(1999L);
     assertThat(from.read(from.write(new Escaped("<", List.of())), Escaped.class).title())
         .isEqualTo("<");
+  }
+
+  @Test
+  void otherNamesHideNothingSoItNeedNotReadTheClass() {
+    assumeTrue(withJackson3);
+    var from =
+        with(JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE));
+    var tree = new Jackson3Tree("a");
+
+    assertThat(from.read(from.write(tree), Jackson3Tree.class)).isEqualTo(tree);
+  }
+
+  /** Only Jackson 3 can read this, since it does not know the annotation. */
+  record Jackson3Tree(@JsonDeserialize(using = Failing.class) String rootName) {}
+
+  public static class Failing extends Serializers.Reads<String> {
+    public Failing() {
+      super(_ -> {
+        throw new IllegalStateException();
+      });
+    }
   }
 
   @Test

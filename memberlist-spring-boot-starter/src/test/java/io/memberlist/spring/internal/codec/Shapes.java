@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonFilter;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
@@ -189,6 +190,41 @@ final class Shapes {
   record Loose(Object key) {}
 
   record Data(Map<String, Object> data) {}
+
+  record Loosely(List<Object> list, Set<?> set, HashMap<String, List<Object>> map) {}
+
+  record Due(java.sql.Date day) {}
+
+  record Failed(List<StackTraceElement> trace) {}
+
+  @JsonFilter("secrets")
+  public static class Credentials {
+    public String user;
+    public String password;
+  }
+
+  public static class Database {
+    @JsonUnwrapped(prefix = "db_")
+    public Credentials login = new Credentials();
+  }
+
+  public static class Counted {
+    static final AtomicLong READS = new AtomicLong();
+
+    private long id;
+
+    @JsonSerialize(using = ToStringSerializer.class)
+    public long getId() {
+      READS.incrementAndGet();
+      return id;
+    }
+
+    public void setId(long id) {
+      this.id = id;
+    }
+  }
+
+  record Counting(HashSet<Counted> all) {}
 
   record Envelope<T>(String kind, T payload) {}
 

@@ -25,16 +25,21 @@ import io.memberlist.spring.internal.codec.Shapes.Child;
 import io.memberlist.spring.internal.codec.Shapes.Circle;
 import io.memberlist.spring.internal.codec.Shapes.Containers;
 import io.memberlist.spring.internal.codec.Shapes.Copying;
+import io.memberlist.spring.internal.codec.Shapes.Counted;
+import io.memberlist.spring.internal.codec.Shapes.Counting;
 import io.memberlist.spring.internal.codec.Shapes.Counts;
 import io.memberlist.spring.internal.codec.Shapes.Data;
+import io.memberlist.spring.internal.codec.Shapes.Database;
 import io.memberlist.spring.internal.codec.Shapes.Defaulted;
 import io.memberlist.spring.internal.codec.Shapes.Deleted;
 import io.memberlist.spring.internal.codec.Shapes.Dog;
 import io.memberlist.spring.internal.codec.Shapes.Drawn;
+import io.memberlist.spring.internal.codec.Shapes.Due;
 import io.memberlist.spring.internal.codec.Shapes.Edited;
 import io.memberlist.spring.internal.codec.Shapes.Envelope;
 import io.memberlist.spring.internal.codec.Shapes.Escaped;
 import io.memberlist.spring.internal.codec.Shapes.Extensible;
+import io.memberlist.spring.internal.codec.Shapes.Failed;
 import io.memberlist.spring.internal.codec.Shapes.Flat;
 import io.memberlist.spring.internal.codec.Shapes.Fluent;
 import io.memberlist.spring.internal.codec.Shapes.Hashed;
@@ -45,6 +50,7 @@ import io.memberlist.spring.internal.codec.Shapes.Level;
 import io.memberlist.spring.internal.codec.Shapes.Listed;
 import io.memberlist.spring.internal.codec.Shapes.Login;
 import io.memberlist.spring.internal.codec.Shapes.Loose;
+import io.memberlist.spring.internal.codec.Shapes.Loosely;
 import io.memberlist.spring.internal.codec.Shapes.Money;
 import io.memberlist.spring.internal.codec.Shapes.Moved;
 import io.memberlist.spring.internal.codec.Shapes.Paid;
@@ -80,6 +86,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Date;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -87,12 +94,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -101,6 +112,8 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.ser.std.SimpleBeanPropertyFilter;
+import tools.jackson.databind.ser.std.SimpleFilterProvider;
 
 /**
  * The table of shapes. With each mapper, a shape arrives equal but for what is hidden, or is
@@ -200,7 +213,7 @@ class ShapesTest {
           arrives(
               "empty values that the class leaves out",
               v -> new Sparse(v.text(), v.some(v::text), v.map(v::text, v::text))),
-          arrives("an unwrapped value", v -> new Flat(v.number(), v.orNull(new Address(v.text())))),
+          arrives("an unwrapped value", v -> new Flat(v.number(), new Address(v.text()))),
           arrives("a getter that depends on the time", v -> new Aged(v.time())),
           arrives("a getter that computes a list", v -> new Listed(v.text())),
           arrives(
@@ -258,6 +271,28 @@ class ShapesTest {
                       v.arriving()
                           ? Map.of("id", 7, "at", Map.of("street", "a"))
                           : Map.of("id", 7, "at", new Address("a")))),
+          arrives(
+              "containers of objects, as JSON data",
+              v ->
+                  new Loosely(
+                      List.of(v.arriving() ? (Object) 5 : (Object) 5L),
+                      Set.of(
+                          v.arriving() ? "00000000-0000-0001-0000-000000000002" : new UUID(1, 2)),
+                      new HashMap<>(
+                          Map.of(
+                              "a",
+                              List.of(v.arriving() ? Map.of("street", "a") : new Address("a")))))),
+          arrives(
+              "ids as the source, as JSON data",
+              v -> new Reloaded(v.arriving() ? List.of(7) : Set.of(7L))),
+          arrives("a day of java.sql", v -> new Due(new java.sql.Date(v.time().toEpochMilli()))),
+          arrives(
+              "a stack trace",
+              v ->
+                  new Failed(
+                      List.of(
+                          new StackTraceElement(
+                              "Shop", "pay", "Shop.java", v.random().nextInt(99))))),
           arrives(
               "type variables that a field resolves",
               v ->
@@ -332,6 +367,7 @@ class ShapesTest {
               "a bean as the source",
               v -> new Reloaded(v.arriving() ? "cluster" : Map.of("user", user(v)))),
           refused("an enum whose values are shared", _ -> new Raised(Level.HIGH), "Raised.level"),
+          refused("null in an unwrapped field", v -> new Flat(v.number(), null), "Flat.address"),
           refused("cents that are shown as euros", _ -> new Paid(1999L), "Paid.cents"),
           refused(
               "a serializer of a field that rounds",
@@ -488,6 +524,33 @@ class ShapesTest {
             cards,
             mapper(
                 "one serializer that masks and escapes", JsonMapper.builder().addModule(masking))));
+    var keys =
+        new SimpleModule()
+            .addKeySerializer(
+                String.class,
+                new Serializers.Writes<String>((text, json) ->
+                    json.writeName(
+                        text.startsWith(Values.SECRET) ? "****" : HtmlUtils.htmlEscape(text))));
+    var keyed =
+        arrives("a card as a key", v -> new Counts(Map.of(v.secret(_ -> "****"), 1, v.text(), 1)));
+    rows.add(
+        arguments(keyed, mapper("a serializer of keys", JsonMapper.builder().addModule(keys))));
+
+    var filters =
+        new SimpleFilterProvider()
+            .addFilter("secrets", SimpleBeanPropertyFilter.serializeAllExcept("db_password"));
+    var database =
+        arrives(
+            "a filter of unwrapped names",
+            v ->
+                with(
+                    new Database(),
+                    it -> {
+                      it.login.user = v.text();
+                      it.login.password = v.secret();
+                    }));
+    rows.add(
+        arguments(database, mapper("its filter", JsonMapper.builder().filterProvider(filters))));
     return rows.stream();
   }
 
@@ -515,6 +578,19 @@ class ShapesTest {
           .as("seed %d", seed)
           .isEqualTo(describe(row.make(seed, true)));
     }
+  }
+
+  @Test
+  void aSetIsComparedWithoutTryingEveryPair() {
+    var items =
+        IntStream.range(0, 500)
+            .mapToObj(i -> with(new Counted(), it -> it.setId(i)))
+            .collect(Collectors.toCollection(HashSet::new));
+    Counted.READS.set(0);
+
+    Application.with().write(new Counting(items));
+
+    assertThat(Counted.READS).hasValueLessThan(10L * items.size());
   }
 
   /** Values on both sides of each line between a shape that arrives and one that cannot. */

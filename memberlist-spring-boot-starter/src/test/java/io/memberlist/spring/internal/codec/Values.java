@@ -100,6 +100,7 @@ record Values(Random random, boolean arriving) {
       case null -> "null";
       case JsonNode tree when tree.isNumber() -> tree.decimalValue().toPlainString();
       case JsonNode tree -> describe(tree.properties());
+      case java.sql.Date day -> Long.toString(day.getTime());
       case Date date -> date.toInstant().toString();
       case Optional<?> one -> "Optional " + describe(one.orElse(null));
       case Map.Entry<?, ?> entry -> describe(entry.getKey()) + "=" + describe(entry.getValue());

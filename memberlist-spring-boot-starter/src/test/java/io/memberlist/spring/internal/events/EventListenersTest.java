@@ -9,7 +9,6 @@ import io.memberlist.spring.internal.Traces;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +26,7 @@ class EventListenersTest {
   /** Otherwise a listener that calls {@code awaitRoom} would wait for itself. */
   @Test
   void theListenersOfBothFormsOfAnEventAndOfAGapCountAsDelivering() {
-    var received = ReceivedClusterEvent.of("paid", "a", new UUID(1, 2), Instant.EPOCH, false);
+    var received = new ReceivedClusterEvent<>("paid", "a", "1", Instant.EPOCH, false);
 
     listeners.deliver(received, Runners.ALL, Traces.NO_TRACE);
     listeners.missed("a", Gap.Cause.DROPPED);

@@ -257,16 +257,17 @@ class ClusterRequestsTest {
   }
 
   @Test
-  void aRequestThatJacksonCannotCreateFailsWithARemedy() {
+  void aRequestThatJacksonCannotCreateIsRefusedWithARemedy() {
     Shop.RUNNER
         .withBean(Bank.class)
         .run(context -> {
           var local = context.getBean(Memberlist.class).localNode();
           var request = new Charge(new DebitCard("confidential"));
 
-          assertThat(failure(context.getBean(ClusterRequests.class).ask(local, request)))
-              .contains("BAD_REQUEST", "Charge[\"card\"]", "a constructor or module")
-              .doesNotContain("confidential");
+          assertThatIllegalArgumentException()
+              .isThrownBy(() -> context.getBean(ClusterRequests.class).ask(local, request).join())
+              .withMessageContainingAll("Charge[\"card\"]", "Use records")
+              .withMessageNotContaining("confidential");
         });
   }
 }

@@ -7,9 +7,7 @@ import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotationIntrospectorPair;
-import com.fasterxml.jackson.databind.util.NameTransformer;
 import io.memberlist.spring.internal.spi.CompleteAnnotations;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -18,12 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class Jackson2CompleteIntrospector extends AnnotationIntrospectorPair {
   private static final long serialVersionUID = 1L;
 
-  private final boolean unwraps;
-
-  /** Unless it {@code unwraps}, it ignores {@code @JsonUnwrapped}, which cannot show a null. */
-  Jackson2CompleteIntrospector(AnnotationIntrospector own, boolean unwraps) {
+  Jackson2CompleteIntrospector(AnnotationIntrospector own) {
     super(own, AnnotationIntrospector.nopInstance());
-    this.unwraps = unwraps;
   }
 
   @Override
@@ -40,11 +34,6 @@ final class Jackson2CompleteIntrospector extends AnnotationIntrospectorPair {
   @Override
   public JsonInclude.@Nullable Value findPropertyInclusion(Annotated at) {
     return CompleteAnnotations.of(super.findPropertyInclusion(at));
-  }
-
-  @Override
-  public @Nullable NameTransformer findUnwrappingNameTransformer(AnnotatedMember at) {
-    return unwraps ? super.findUnwrappingNameTransformer(at) : null;
   }
 
   @Override

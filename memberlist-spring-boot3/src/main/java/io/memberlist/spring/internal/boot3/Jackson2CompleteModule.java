@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.BeanProperty;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializationConfig;
@@ -15,6 +16,8 @@ import com.fasterxml.jackson.databind.node.ValueNode;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.ser.ContextualSerializer;
+import com.fasterxml.jackson.databind.ser.std.DateSerializer;
+import com.fasterxml.jackson.databind.ser.std.SqlDateSerializer;
 import io.memberlist.spring.internal.spi.FormattedValues;
 import io.memberlist.spring.internal.spi.HtmlEscapes;
 import io.memberlist.spring.internal.spi.Layout;
@@ -49,13 +52,25 @@ final class Jackson2CompleteModule extends SimpleModule {
     @Override
     public JsonSerializer<?> modifySerializer(
         SerializationConfig config, BeanDescription bean, JsonSerializer<?> found) {
+      if (found instanceof SqlDateSerializer) {
+        return DateSerializer
+            .instance; // It writes the local day, which is then read as one in UTC.
+      }
       return bean.getBeanClass() == String.class && !Layout.isOfJackson(found.getClass())
+          ? new Texts(found)
+          : found;
+    }
+
+    @Override
+    public JsonSerializer<?> modifyKeySerializer(
+        SerializationConfig config, JavaType type, BeanDescription bean, JsonSerializer<?> found) {
+      return type.hasRawClass(String.class) && !Layout.isOfJackson(found.getClass())
           ? new Texts(found)
           : found;
     }
   }
 
-  /** Runs the application's serializer of all strings. */
+  /** Runs the application's serializer of all strings, or of all keys that are strings. */
   private static final class Texts extends JsonSerializer<Object> implements ContextualSerializer {
     private final JsonSerializer<Object> own;
 
@@ -96,6 +111,11 @@ final class Jackson2CompleteModule extends SimpleModule {
     @Override
     public void writeString(@Nullable String shown) throws IOException {
       super.writeString(escapes.undo(shown));
+    }
+
+    @Override
+    public void writeFieldName(String shown) throws IOException {
+      super.writeFieldName(escapes.undoInKey(shown));
     }
   }
 

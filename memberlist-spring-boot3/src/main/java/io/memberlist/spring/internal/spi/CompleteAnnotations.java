@@ -53,11 +53,11 @@ public final class CompleteAnnotations {
     boolean changed = true;
     while (changed) {
       changed = false;
-      var shared = new HashSet<String>();
-      var seen = new HashSet<String>();
+      var shared = new HashSet<@Nullable String>();
+      var seen = new HashSet<@Nullable String>();
       for (int i = 0; i < texts.length; i++) {
         var text = texts[i] != null ? texts[i] : constants[i].toString();
-        if (!seen.add(text)) {
+        if (text == null || !seen.add(text)) {
           shared.add(text);
         }
       }

@@ -51,6 +51,7 @@ public final class EventSources {
   }
 
   private static boolean isPlain(@Nullable Object value) {
-    return value == null || BeanUtils.isSimpleValueType(value.getClass());
+    return value == null
+        || (BeanUtils.isSimpleValueType(value.getClass()) && !(value instanceof Class));
   }
 }

@@ -39,6 +39,11 @@ public final class HtmlEscapes {
     return original != null && shown != null && escapes(shown, original) ? original : shown;
   }
 
+  /** Like {@link #undo}, for a text that is written as a key. */
+  public String undoInKey(String shown) {
+    return value instanceof String original && escapes(shown, original) ? original : shown;
+  }
+
   private static Collection<?> elementsOf(Object value) {
     return switch (value) {
       case Collection<?> all -> all;

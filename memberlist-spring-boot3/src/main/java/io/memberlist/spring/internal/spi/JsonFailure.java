@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.spi;
 
+import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -10,9 +11,14 @@ import org.springframework.util.ReflectionUtils;
 public final class JsonFailure extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
-  /** Creates the exception for a path of {@link #step}s. */
-  public JsonFailure(Exception failure, Stream<String> path) {
-    super(failure.getClass().getSimpleName() + at(path.collect(Collectors.joining("->"))));
+  /**
+   * Creates the exception for a path of {@link #step}s, and the type that Jackson cannot handle.
+   */
+  public JsonFailure(Exception failure, @Nullable Type unfit, Stream<String> path) {
+    super(
+        failure.getClass().getSimpleName()
+            + (unfit == null ? "" : " for " + unfit)
+            + at(path.collect(Collectors.joining("->"))));
   }
 
   private static String at(String path) {

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param properties what it shows, or null unless Jackson itself writes the class as a bean
  */
-public record Layout(Class<?> serializer, @Nullable List<Property> properties) {
+public record Layout(
+    Class<?> serializer, Class<?> keySerializer, @Nullable List<Property> properties) {
 
   /** The application's own code that has a say in a property, and so may hide or mask it. */
   public enum Mask {
@@ -43,6 +44,11 @@ public record Layout(Class<?> serializer, @Nullable List<Property> properties) {
   /** Returns whether a serializer of the application, or of a module, writes the class. */
   public boolean isCustom() {
     return !isOfJackson(serializer);
+  }
+
+  /** Returns whether the same holds for the class as the key of a map. */
+  public boolean isCustomKey() {
+    return !isOfJackson(keySerializer);
   }
 
   /** Returns whether the class belongs to the core of either version of Jackson. */
