@@ -92,11 +92,9 @@ class ArchitectureTest {
       List.of(
           "ApplicationThreads",
           "CommitRepeats",
-          "Exposure",
           "Heartbeats",
           "JdbcSeeds",
           "JobRunner",
-          "JoinTask",
           "JoiningLifecycle",
           "KeepAlive",
           "ManualRuns",
@@ -110,7 +108,6 @@ class ArchitectureTest {
           "ReadinessGroup",
           "SchedulerDecorator",
           "ServiceAnnouncement",
-          "Tripwire",
           "UiHub",
           "WarmUp");
 

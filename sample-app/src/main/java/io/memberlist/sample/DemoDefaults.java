@@ -28,12 +28,13 @@ final class DemoDefaults implements EnvironmentPostProcessor {
     var binder = Binder.get(environment);
     var seeds = binder.bind("memberlist.join.seeds", Bindable.listOf(String.class));
     var wanted = binder.bind("sample.demo-nodes", Integer.class);
-    boolean alone = !seeds.isBound() || seeds.get().isEmpty();
+    boolean alone = !seeds.isBound() || seeds.get().stream().allMatch("none"::equals);
     int otherwise = alone ? NODES : 0;
     int nodes = wanted.isBound() ? wanted.get() : otherwise;
     Map<String, Object> defaults = new LinkedHashMap<>();
     defaults.put("sample.demo-nodes", nodes);
     if (nodes > 0) {
+      defaults.put("memberlist.join.seeds", "none"); // The demo nodes join this one.
       defaults.put("server.address", LOOPBACK);
       defaults.put("memberlist.cache-eviction.enabled", true);
       defaults.put("memberlist.cache-eviction.caches", PriceList.CACHE);

@@ -226,7 +226,7 @@ public class MemberlistProperties extends MemberlistConfigProperties {
 
     /**
      * Members to join at startup: [name/]host[:port]. Host names are resolved again for each
-     * attempt.
+     * attempt. "none" says that this is the only or the first instance.
      */
     private List<String> seeds = new ArrayList<>();
 

@@ -14,10 +14,8 @@ import org.springframework.context.ApplicationEvent;
  * keys than it could keep. It is not published for a clear that the application asks for, here or
  * on another instance.
  *
- * <p>The failure of an instance of <em>another</em> application clears the caches only in two
- * cases. Either that instance has evicted from a cache that both applications share, or this
- * instance was itself paused or unreachable within the last minute (60 times {@code
- * memberlist.probe-interval}).
+ * <p>The failure of an instance of <em>another</em> application clears the caches only if both
+ * applications list theirs in {@code memberlist.cache-eviction.caches}.
  *
  * <p>If other instances report that this one missed a particular eviction from an instance that has
  * since stopped, only the affected cache is cleared. The cause is then {@link

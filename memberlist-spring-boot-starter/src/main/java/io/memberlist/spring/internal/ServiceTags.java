@@ -41,6 +41,9 @@ public final class ServiceTags {
   /** A random text that changes with each start of the node, and at no other time. */
   public static final String LIFE = NodeInfo.LIFE_TAG;
 
+  /** {@code 1} if the application lists caches that it shares with others; otherwise absent. */
+  public static final String CACHES = "boot.caches";
+
   /** Zone of the application. */
   public static final String ZONE = "zone";
 

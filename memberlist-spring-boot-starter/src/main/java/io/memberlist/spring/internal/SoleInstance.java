@@ -31,6 +31,6 @@ public final class SoleInstance {
     return local != null
         && node.members().stream()
             .filter(member -> !member.name().equals(local.name()))
-            .noneMatch(member -> ApplicationInstances.shareCoordinator(local, member));
+            .noneMatch(member -> ApplicationInstances.same(local, member));
   }
 }

@@ -1,7 +1,9 @@
 package io.memberlist.spring.internal;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /** Tells whether an application runs in a test: with the test starter, or {@code standalone}. */
 public final class TestMode {
@@ -25,6 +27,14 @@ public final class TestMode {
   /** Returns whether the test starter is active or {@code memberlist.standalone} is true. */
   public static boolean isOn(Environment environment) {
     return isSet(environment, STANDALONE) || isSet(environment, ENABLED);
+  }
+
+  /** Like {@link #isOn}, but also true in a test of Spring Boot or JUnit that has neither. */
+  public static boolean isAnyTest(Environment environment, @Nullable ClassLoader classes) {
+    return isOn(environment)
+        || environment.containsProperty(
+            "org.springframework.boot.test.context.SpringBootTestContextBootstrapper")
+        || ClassUtils.isPresent("org.junit.platform.launcher.Launcher", classes);
   }
 
   /** Returns whether the instance starts without waiting for others, which may still join later. */

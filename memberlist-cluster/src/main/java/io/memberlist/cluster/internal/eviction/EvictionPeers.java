@@ -25,11 +25,6 @@ public interface EvictionPeers {
     return false;
   }
 
-  /**
-   * Returns whether a member runs a different application. If that member sends evictions only
-   * within its own application, this instance does not receive them.
-   */
-  default boolean isOtherApplication(Node member) {
-    return isApplication(member) && !isInstance(member);
-  }
+  /** Returns whether a member says that it shares caches with other applications. */
+  boolean listsCaches(Node member);
 }

@@ -25,6 +25,11 @@ record TagPeers(String application, boolean listed) implements EvictionPeers {
   }
 
   @Override
+  public boolean listsCaches(Node member) {
+    return member.tags().containsKey("boot.caches");
+  }
+
+  @Override
   public boolean ownOnly() {
     return !listed;
   }

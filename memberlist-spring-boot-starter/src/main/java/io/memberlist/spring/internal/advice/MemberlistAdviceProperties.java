@@ -35,9 +35,6 @@ public class MemberlistAdviceProperties {
    */
   private boolean broker = true;
 
-  /** Whether the advice reports a missing application name. */
-  private boolean applicationName = true;
-
   /** Whether the advice reports an embedded database. */
   private boolean database = true;
 
@@ -108,14 +105,6 @@ public class MemberlistAdviceProperties {
 
   public void setBroker(boolean broker) {
     this.broker = broker;
-  }
-
-  public boolean isApplicationName() {
-    return applicationName;
-  }
-
-  public void setApplicationName(boolean applicationName) {
-    this.applicationName = applicationName;
   }
 
   public boolean isDatabase() {

@@ -17,7 +17,7 @@ public record ApplicationPeers(Memberlist node, boolean ownOnly) implements Evic
 
   @Override
   public boolean isInstance(Node member) {
-    return local().filter(local -> ApplicationInstances.haveSameCaches(local, member)).isPresent();
+    return local().filter(local -> ApplicationInstances.same(local, member)).isPresent();
   }
 
   @Override
@@ -35,10 +35,8 @@ public record ApplicationPeers(Memberlist node, boolean ownOnly) implements Evic
   }
 
   @Override
-  public boolean isOtherApplication(Node member) {
-    var application = member.tags().get(ServiceTags.APP);
-    return application != null
-        && local().filter(local -> !ApplicationInstances.mayRun(application, local)).isPresent();
+  public boolean listsCaches(Node member) {
+    return member.tags().containsKey(ServiceTags.CACHES);
   }
 
   private Optional<Node> local() {

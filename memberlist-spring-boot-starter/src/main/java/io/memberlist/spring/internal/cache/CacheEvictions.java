@@ -14,6 +14,7 @@ import io.memberlist.spring.internal.config.NameLists;
 import io.memberlist.spring.internal.events.ClusterEventCounts;
 import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
 import io.memberlist.spring.internal.events.ClusterEvents;
+import io.memberlist.spring.internal.node.Identity;
 import io.memberlist.spring.internal.status.CacheStatus;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.internal.transaction.CommitRepeats;
@@ -260,6 +261,13 @@ public final class CacheEvictions
       off = true; // A mock has no channels.
       return;
     }
+    Identity.ifIn(listeners)
+        .ifPresent(identity -> {
+          if (!caches.sharesAllLocal()) {
+            identity.listsCaches();
+          }
+          identity.requireTags("cache eviction", node);
+        });
     var events = starterEventsAmong(found);
     counts = events == null ? counts : events.counts();
     var peers = new ApplicationPeers(node, caches.sharesAllLocal());

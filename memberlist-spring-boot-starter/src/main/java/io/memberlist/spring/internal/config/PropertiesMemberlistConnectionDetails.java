@@ -16,6 +16,9 @@ import org.slf4j.LoggerFactory;
 /** Connection details that are read from the properties. */
 public final class PropertiesMemberlistConnectionDetails implements MemberlistConnectionDetails {
 
+  /** The value of {@code memberlist.join.seeds} for an instance that joins nobody. */
+  public static final String NO_SEEDS = "none";
+
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.join");
 
   private final MemberlistProperties properties;
@@ -33,10 +36,18 @@ public final class PropertiesMemberlistConnectionDetails implements MemberlistCo
     return rawSeeds.get();
   }
 
+  /** Returns whether the seeds say that this is the only or the first instance. */
+  public boolean saysNone() {
+    return SettingText.seeds(rawSeeds()).stream().anyMatch(NO_SEEDS::equalsIgnoreCase);
+  }
+
   /** Skips malformed seeds with a warning, provided that a usable one remains. */
   @Override
   public List<String> getSeeds() {
-    var seeds = SettingText.seeds(properties.getJoin().getSeeds());
+    var seeds =
+        SettingText.seeds(properties.getJoin().getSeeds()).stream()
+            .filter(seed -> !NO_SEEDS.equalsIgnoreCase(seed))
+            .toList();
     var usable = seeds.stream().filter(PropertyChecks::isUsableSeed).toList();
     if (usable.isEmpty() || usable.size() == seeds.size()) {
       return seeds;

@@ -14,6 +14,7 @@ import io.memberlist.TransportBindException;
 import io.memberlist.internal.text.SettingText;
 import io.memberlist.spring.internal.InvalidMemberlistKeyException;
 import io.memberlist.spring.internal.InvalidMemberlistPropertyException;
+import io.memberlist.spring.internal.node.IdentityException;
 import io.memberlist.spring.internal.node.NotEnoughSeedsException;
 import io.memberlist.spring.internal.node.UnprotectedNodeException;
 import io.memberlist.transport.Address;
@@ -77,6 +78,8 @@ final class MemberlistFailureAnalyzer implements FailureAnalyzer {
       case InvalidMemberlistKeyException key -> key(key);
       case UnprotectedNodeException open ->
           new FailureAnalysis(open.description(), open.action(), open);
+      case IdentityException unknown ->
+          new FailureAnalysis(unknown.description(), unknown.action(), unknown);
       case AddressNotAllowedException address -> addressNotAllowed(address);
       case NoAdvertiseAddressException none -> noAddress(none);
       case TransportBindException bind -> bind.portInUse() ? portInUse(bind) : cannotBind(bind);

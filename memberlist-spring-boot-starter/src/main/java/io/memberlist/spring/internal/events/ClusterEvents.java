@@ -7,9 +7,9 @@ import io.memberlist.cluster.internal.eviction.EvictionChannel;
 import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.cluster.ReactiveClusterEventPublisher;
-import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.Traces;
+import io.memberlist.spring.internal.node.Identity;
 import io.memberlist.spring.internal.status.EventBacklog;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.internal.status.NodeStart;
@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanNameAware;
@@ -48,6 +49,7 @@ public final class ClusterEvents
         SmartInitializingSingleton,
         AutoCloseable {
 
+  private final Supplier<Memberlist> memberlist;
   private final Supplier<ClusterEventTypes> types;
   private final Supplier<List<ClusterEventCodec>> codecs;
   private final ApplicationEventPublisher publisher;
@@ -90,20 +92,16 @@ public final class ClusterEvents
       boolean locally,
       ApplicationEventPublisher publisher,
       @Nullable Traces traces) {
+    this.memberlist = memberlist;
     this.types = SingletonSupplier.of(types);
     this.publisher = publisher;
     this.codecs = SingletonSupplier.of(codecs);
-    var application =
-        publisher instanceof ApplicationContext context
-            ? ApplicationInstances.nameIn(context.getEnvironment())
-            : null;
-    parts = SingletonSupplier.of(() -> createParts(application, locally, traces));
+    parts = SingletonSupplier.of(() -> createParts(locally, traces));
     connection = new EventConnection(memberlist, parts);
     sender = SingletonSupplier.of(() -> createSender(maxBytes));
   }
 
-  private EventChannel.Parts createParts(
-      @Nullable String application, boolean locally, @Nullable Traces given) {
+  private EventChannel.Parts createParts(boolean locally, @Nullable Traces given) {
     var traces =
         given != null
             ? given
@@ -117,7 +115,7 @@ public final class ClusterEvents
         losses,
         traces,
         SingletonSupplier.of(this::findStart),
-        application,
+        Identity.ifIn(publisher).map(Identity::application).orElse(null),
         locally);
   }
 
@@ -147,8 +145,19 @@ public final class ClusterEvents
       if (heard.types().size() > 1) {
         types.get().refuseNamesakes(heard);
       }
+      if (!heard.types().isEmpty() || isInjected(context)) {
+        Identity.ifIn(context)
+            .ifPresent(each -> each.requireTags("a cluster event", memberlist.get()));
+      }
     }
     connection.openAtStartup(() -> types.get().known().findAny().isPresent());
+  }
+
+  /** Returns whether a bean of the application has this publisher or the reactive one. */
+  private static boolean isInjected(AbstractApplicationContext context) {
+    return Stream.of("memberlistClusterEvents", "memberlistReactiveClusterEventPublisher")
+        .flatMap(name -> Stream.of(context.getBeanFactory().getDependentBeans(name)))
+        .anyMatch(name -> !name.startsWith("memberlist"));
   }
 
   private NodeStart findStart() {

@@ -141,9 +141,6 @@ final class Candidacy {
       return;
     }
     granted = held;
-    if (held) {
-      instances.warnIfUnnamed();
-    }
     var event = held ? new CoordinatorGrantedEvent(bean) : new CoordinatorRevokedEvent(bean);
     try {
       context.publishEvent(event);

@@ -18,6 +18,7 @@ import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.OwnListener;
 import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.node.AnnouncedTags;
+import io.memberlist.spring.internal.node.Identity;
 import io.memberlist.spring.internal.node.InstanceState;
 import io.memberlist.spring.internal.node.Phases;
 import java.time.Duration;
@@ -53,6 +54,7 @@ public final class NodeCoordinator extends MemberlistCoordinator
   private final ConfigurableApplicationContext context;
   private volatile @Nullable Candidacy candidacy;
   private volatile boolean wanted;
+  private volatile boolean required;
   private volatile boolean stopped;
   private boolean closed;
 
@@ -87,6 +89,7 @@ public final class NodeCoordinator extends MemberlistCoordinator
     if (Injections.exist(context.getBeanFactory())
         || Listeners.exist(context, CoordinatorGrantedEvent.class)
         || Listeners.exist(context, CoordinatorRevokedEvent.class)) {
+      require();
       enter();
     }
   }
@@ -94,6 +97,7 @@ public final class NodeCoordinator extends MemberlistCoordinator
   @Override
   public boolean isCoordinator() {
     CodeRun.askedForWork();
+    require();
     var entered = consult();
     return entered != null && entered.isCoordinator();
   }
@@ -107,6 +111,7 @@ public final class NodeCoordinator extends MemberlistCoordinator
   @Override
   public void runOnce(String job, Instant due, Runnable work) {
     CodeRun.askedForWork();
+    require();
     var entered = enter();
     if (entered != null) {
       entered.runner().runOnce(job, due, work);
@@ -149,6 +154,14 @@ public final class NodeCoordinator extends MemberlistCoordinator
     return entered == null ? Duration.ZERO : entered.election().vacancy();
   }
 
+  /** Says that the application relies on the coordinator, which the endpoint does not. */
+  private void require() {
+    if (!required) {
+      Identity.in(context).requireTags("the coordinator", memberlist.get());
+      required = true;
+    }
+  }
+
   /** Returns the candidacy, entering the election first if the node is running. */
   private @Nullable Candidacy consult() {
     if (candidacy != null || memberlist.get().status() != Memberlist.Status.RUNNING) {
@@ -163,12 +176,14 @@ public final class NodeCoordinator extends MemberlistCoordinator
 
   /** Enters the election, and returns it unless {@link #enter} returns null. */
   public Optional<Coordinator> election() {
+    require();
     var entered = enter();
     return entered == null ? Optional.empty() : Optional.of(entered.election());
   }
 
   /** Enters the election, and returns the runner of jobs unless {@link #enter} returns null. */
   Optional<JobRunner> runner() {
+    require();
     var entered = enter();
     return entered == null ? Optional.empty() : Optional.of(entered.runner());
   }

@@ -40,7 +40,6 @@ public final class AnnouncedTags {
   private final Set<String> omitted = new HashSet<>();
   private Map<String, String> configured;
   private @Nullable Map<String, String> accepted;
-  private @Nullable String life;
   private final List<Runnable> callbacks = new CopyOnWriteArrayList<>();
   private volatile boolean replaced;
 
@@ -201,18 +200,26 @@ public final class AnnouncedTags {
     optional.entrySet().stream()
         .sorted(Comparator.comparing(tag -> !tag.getKey().startsWith(NodeTags.RESERVED)))
         .forEachOrdered(tag -> putIfRoom(all, tag.getKey(), tag.getValue()));
-    // Instances that name no application recognise each other by the names of their tags.
-    if (life != null && starter.containsKey(ServiceTags.APP)) {
-      putIfRoom(all, ServiceTags.LIFE, life);
-    }
     return all;
   }
 
-  /** Draws the tag by which members notice a restart. It takes only room that no other needs. */
-  synchronized void beginLife() {
+  /** Sets the application's name, the start and the tag by which members notice a restart. */
+  synchronized void beginLife(String name) {
+    starter.put(ServiceTags.APP, name);
+    starter.put(ServiceTags.SINCE, Long.toString(System.currentTimeMillis()));
     // A new generator, because a process that is restored from a checkpoint would repeat an old
     // one.
-    life = HexFormat.of().toHexDigits(new Random().nextInt());
+    starter.put(ServiceTags.LIFE, HexFormat.of().toHexDigits(new Random().nextInt()));
+  }
+
+  /** Returns the tags that an instance needs, whatever else its metadata says. */
+  synchronized Map<String, String> identity() {
+    var identity = new LinkedHashMap<>(starter);
+    identity
+        .keySet()
+        .retainAll(
+            List.of(ServiceTags.APP, ServiceTags.SINCE, ServiceTags.LIFE, ServiceTags.CACHES));
+    return identity;
   }
 
   private void putIfRoom(Map<String, String> tags, String name, String value) {
@@ -282,7 +289,7 @@ public final class AnnouncedTags {
     return encode(all(), limit);
   }
 
-  private static byte[] encode(Map<String, String> tags, int limit) {
+  static byte[] encode(Map<String, String> tags, int limit) {
     var meta = Tags.encode(tags);
     if (meta.length > limit) {
       throw new NodeMetadataException(

@@ -1,7 +1,6 @@
 package io.memberlist.spring.internal.node;
 
 import io.memberlist.Node;
-import io.memberlist.spring.internal.ApplicationInstances;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -38,11 +37,6 @@ final class CallAddress {
   CallAddress(ApplicationContext context) {
     this.context = context;
     this.environment = context.getEnvironment();
-  }
-
-  /** Returns the name of the service. A blank property counts as unset. */
-  String serviceId(MemberlistDiscoveryProperties properties) {
-    return ApplicationInstances.nameIn(environment, properties.getServiceId());
   }
 
   /** Returns the configured host name, or null if there is none that a URL can hold. */
@@ -152,7 +146,7 @@ final class CallAddress {
     if (port <= 0) {
       return;
     }
-    var name = serviceId(properties);
+    var name = Identity.in(context).application();
     if (!isHost(name)) {
       warnOrInform(
           "The service name '%s' cannot be the host of a URL, so most clients cannot call it. If"

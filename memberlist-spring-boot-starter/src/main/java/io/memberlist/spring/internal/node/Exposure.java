@@ -3,9 +3,7 @@ package io.memberlist.spring.internal.node;
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.MemberlistException;
-import io.memberlist.Problem;
 import io.memberlist.TransportBindException;
-import io.memberlist.internal.guard.CleanThreads;
 import io.memberlist.internal.net.CurrentSeeds;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.net.Seed;
@@ -14,13 +12,11 @@ import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.TestMode;
 import io.memberlist.spring.internal.config.ApplicationBeans;
 import io.memberlist.spring.internal.config.MockedNodes;
-import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.transport.Transport;
 import io.memberlist.transport.TransportFactory;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,8 +36,6 @@ import org.springframework.context.Lifecycle;
  *       loopback address.
  *   <li>The start fails if an unprotected node listens beyond loopback, or if the seeds of a
  *       confined node may be on other machines.
- *   <li>A {@link Tripwire} reports other machines that try to reach a confined node. The first host
- *       of a cluster has no seeds, so nothing else shows that it was meant to be reached.
  *   <li>A {@link RemoteMemberAlarm} reports that a loopback seed has led to other machines.
  * </ol>
  *
@@ -50,7 +44,6 @@ import org.springframework.context.Lifecycle;
  */
 final class Exposure
     implements SmartInitializingSingleton,
-        FeatureStatus,
         Lifecycle,
         NodeUser,
         AutoCloseable,
@@ -66,7 +59,6 @@ final class Exposure
   private final transient MemberlistProperties properties;
 
   private final Seeds seeds;
-  private volatile @Nullable Tripwire tripwire;
   private transient volatile @Nullable DatagramSocket reservation;
 
   Exposure(ConfigurableApplicationContext context, MemberlistProperties properties, Seeds seeds) {
@@ -185,7 +177,7 @@ final class Exposure
     return ip != null && IpAddress.inetAddress(ip).isLoopbackAddress();
   }
 
-  /** Marks a configuration as confined, and sets the tripwire whoever starts the node. */
+  /** Marks a configuration as confined, and reserves its port whoever starts the node. */
   private final class Confined implements TransportFactory {
 
     private final TransportFactory transports;
@@ -207,11 +199,8 @@ final class Exposure
             "Without encryption, this instance accepts members from its own machine only. For"
                 + " several machines, set memberlist.secret-key or memberlist.trusted-network");
         stop();
-        // No other machine knows a port that was chosen at random.
-        if (transport.boundPort() == node.bindPort()) {
-          reservation = reservesPort ? reserve(node) : null;
-          var threads = CleanThreads.withCurrentLoader().named(node.nodeName(), "tripwire");
-          tripwire = Tripwire.onThisMachine(node.bindPort(), threads);
+        if (reservesPort && transport.boundPort() == node.bindPort()) {
+          reservation = reserve(node);
         }
         return transport;
       } catch (RuntimeException | Error e) {
@@ -243,23 +232,12 @@ final class Exposure
   }
 
   @Override
-  public List<Problem> problems() {
-    var current = tripwire;
-    return current == null ? List.of() : current.problems();
-  }
-
-  @Override
   public void start() {
-    // The tripwire is set when the node starts.
+    // The port is reserved when the node starts.
   }
 
   @Override
   public void stop() {
-    var current = tripwire;
-    tripwire = null;
-    if (current != null) {
-      current.close();
-    }
     var reserved = reservation;
     reservation = null;
     if (reserved != null) {
@@ -269,7 +247,7 @@ final class Exposure
 
   @Override
   public boolean isRunning() {
-    return tripwire != null;
+    return reservation != null;
   }
 
   @Override

@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
-import org.springframework.boot.cloud.CloudPlatform;
 
 /**
  * Runs a {@link RetryingJoin} with the {@code memberlist.join} properties, and turns its progress
@@ -60,7 +58,6 @@ final class JoinTask implements JoinListener {
   private final JoinBoard board;
   private final InstantSource clock;
   private final BooleanSupplier seedsWereComplete;
-  private final LoopbackSeeds loopbackSeeds;
   private final int minSeeds;
   private final long maxRetries;
   private final RetryingJoin.Builder builder;
@@ -79,8 +76,7 @@ final class JoinTask implements JoinListener {
       Backoff backoff,
       EventQueue events,
       JoinBoard board,
-      ThreadFactory threads,
-      @Nullable CloudPlatform platform) {
+      ThreadFactory threads) {
     this(
         memberlist,
         seeds::forJoin,
@@ -90,8 +86,7 @@ final class JoinTask implements JoinListener {
         events,
         board,
         threads,
-        InstantSource.system(),
-        new LoopbackSeeds(platform, task -> afterUsualStart(threads.newThread(task))));
+        InstantSource.system());
   }
 
   JoinTask(
@@ -103,11 +98,9 @@ final class JoinTask implements JoinListener {
       EventQueue events,
       JoinBoard board,
       ThreadFactory threads,
-      InstantSource clock,
-      LoopbackSeeds loopbackSeeds) {
+      InstantSource clock) {
     this.clock = clock;
     this.seedsWereComplete = seedsWereComplete;
-    this.loopbackSeeds = loopbackSeeds;
     startedAt = clock.instant();
     this.memberlist = memberlist;
     this.events = events;
@@ -123,11 +116,6 @@ final class JoinTask implements JoinListener {
     if (properties.isFailFast()) {
       builder.timeout(properties.getTimeout());
     }
-  }
-
-  private static void afterUsualStart(Thread task) {
-    CompletableFuture.delayedExecutor(USUAL_START.toSeconds(), TimeUnit.SECONDS, Runnable::run)
-        .execute(task::start);
   }
 
   synchronized void start() {
@@ -269,8 +257,6 @@ final class JoinTask implements JoinListener {
       board.foundAlone();
     }
     attemptEnded();
-    loopbackSeeds.onFailure(
-        failure.seeds(), () -> !cancelled && !board.status().joined() && isCutOff());
     boolean repeated = previous != null && reasons.equals(previous.reasons());
     if (failure.alone() && repeated) {
       return;
@@ -281,7 +267,9 @@ final class JoinTask implements JoinListener {
           "This node is alone: no other member answered, at {}. {}Waiting for others to join; if a"
               + " cluster already exists, add one of its members to 'memberlist.join.seeds'.",
           memberlist.localNode().addressText(),
-          LocalPort.areLoopback(failure.seeds()) ? LoopbackSeeds.UNREACHABLE + ". " : "");
+          LocalPort.areLoopback(failure.seeds())
+              ? "All seeds are loopback addresses, so instances on other hosts cannot find this one. "
+              : "");
       return;
     }
     log.atLevel(levelOf(problem, attempt, repeated, now))

@@ -20,7 +20,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.env.Environment;
 
@@ -193,8 +192,7 @@ class JoiningLifecycle extends MemberlistLifecycle implements BeanFactoryAware {
             properties.getJoin().getRetry().toBackoff(),
             events,
             board,
-            cleanThreads.named(memberlist.config().name(), "join"),
-            CloudPlatform.getActive(environment));
+            cleanThreads.named(memberlist.config().name(), "join"));
     join = task;
     task.start();
     if (!wait) {

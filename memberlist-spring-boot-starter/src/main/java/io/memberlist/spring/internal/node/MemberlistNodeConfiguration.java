@@ -37,6 +37,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
@@ -79,8 +80,16 @@ public final class MemberlistNodeConfiguration {
     return new AnnouncedTags(properties.getTags());
   }
 
+  @Bean(Identity.BEAN_NAME)
+  @Lazy(false)
+  Identity memberlistIdentity(
+      ApplicationContext context, AnnouncedTags tags, MemberlistDiscoveryProperties discovery) {
+    return new Identity(context, tags, discovery.getServiceId());
+  }
+
   @Bean
   @Lazy
+  @DependsOn(Identity.BEAN_NAME)
   NodeTags memberlistNodeTags(AnnouncedTags tags) {
     return new ApplicationTags(tags);
   }
@@ -152,6 +161,7 @@ public final class MemberlistNodeConfiguration {
       Seeds seeds,
       Exposure exposure,
       AnnouncedTags tags,
+      Identity identity,
       EventQueue queue,
       ListableBeanFactory beans,
       Environment environment,
@@ -169,6 +179,7 @@ public final class MemberlistNodeConfiguration {
         new NodeDelegate(
             delegates,
             tags,
+            identity,
             payload -> {
               if (messages) {
                 publisher.ifAvailable(target -> target.publishMessage(payload));
@@ -231,6 +242,7 @@ public final class MemberlistNodeConfiguration {
         Config config,
         MemberlistProperties properties,
         AnnouncedTags tags,
+        Identity identity,
         JoinBoard board,
         EventQueue queue,
         ObjectProvider<MemberlistEventPublisher> publisher,
@@ -243,7 +255,7 @@ public final class MemberlistNodeConfiguration {
       board.expectStart(properties.isAutoStartup());
       var complete =
           DelegateBeans.withStarterDelegates(
-              config,
+              IdentityDelegate.addTo(config, identity),
               publisher.getIfAvailable(),
               JoiningLifecycle.restartOnFailure(lifecycle),
               queue);
@@ -259,6 +271,7 @@ public final class MemberlistNodeConfiguration {
         node = decorator.apply(node);
       }
       tags.announcedBy(node);
+      identity.announcedBy(node);
       return node;
     }
 

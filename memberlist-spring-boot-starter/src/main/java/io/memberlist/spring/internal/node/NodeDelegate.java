@@ -2,15 +2,10 @@ package io.memberlist.spring.internal.node;
 
 import io.memberlist.Delegate;
 import io.memberlist.NodeMetadataException;
-import io.memberlist.Tags;
 import io.memberlist.broadcast.TransmitLimitedQueue;
-import io.memberlist.spring.internal.ServiceTags;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -19,24 +14,25 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class NodeDelegate implements TagsDelegate {
 
-  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.delegates");
-
   private final DelegateBeans beans;
   private final AnnouncedTags tags;
+  private final Identity identity;
   private final SingletonSupplier<Delegate> target;
 
   /** Creates a delegate that passes messages to {@code messageEvents} if no bean handles them. */
-  NodeDelegate(DelegateBeans beans, AnnouncedTags tags, Consumer<byte[]> messageEvents) {
+  NodeDelegate(
+      DelegateBeans beans, AnnouncedTags tags, Identity identity, Consumer<byte[]> messageEvents) {
     this.beans = beans;
     this.tags = tags;
+    this.identity = identity;
     this.target = SingletonSupplier.of(() -> beans.messageDelegate(messageEvents));
   }
 
   /** Creates all delegate beans, on the thread that starts the node. */
   @Override
   public void beforeStart() {
-    tags.beginLife();
     beans.resolve();
+    identity.beforeStart(); // A delegate bean may need a feature.
     target.obtain().beforeStart();
   }
 
@@ -60,23 +56,8 @@ final class NodeDelegate implements TagsDelegate {
           meta.length,
           limit);
     }
-    boolean namesService = Tags.isTagMap(meta) && Tags.decode(meta).containsKey(ServiceTags.APP);
-    if (!tags.replacedByDelegate() && !namesService) {
-      log.warn(
-          "Delegate bean '{}' supplies the node metadata, so this application is not announced"
-              + " as an instance of a service, unless it adds the tags of the NodeTags bean:"
-              + " Tags.encode(nodeTags.all()). Membership works without them. Stop all instances to"
-              + " add them, because a rolling restart would run every job twice",
-          bean);
-    }
     tags.replacedByDelegate(true);
-    return meta.length > limit && Tags.isTagMap(meta) ? withoutLife(meta) : meta;
-  }
-
-  /** A bean may add tags of its own to the starter's, and the life must not take their room. */
-  private static byte[] withoutLife(byte[] meta) {
-    var rest = new LinkedHashMap<>(Tags.decode(meta));
-    return rest.remove(ServiceTags.LIFE) == null ? meta : Tags.encode(rest);
+    return identity.complete(meta);
   }
 
   @Override

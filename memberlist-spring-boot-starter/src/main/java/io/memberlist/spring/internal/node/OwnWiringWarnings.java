@@ -1,5 +1,7 @@
 package io.memberlist.spring.internal.node;
 
+import static io.memberlist.spring.internal.config.PropertiesMemberlistConnectionDetails.NO_SEEDS;
+
 import io.memberlist.AliveDelegate;
 import io.memberlist.Config;
 import io.memberlist.ConflictDelegate;
@@ -99,7 +101,8 @@ final class OwnWiringWarnings
     var seeds =
         Binder.get(context.getEnvironment())
             .bind("memberlist.join.seeds", Bindable.listOf(String.class));
-    return seeds.orElseGet(List::of).stream().anyMatch(seed -> !seed.isBlank())
+    return seeds.orElseGet(List::of).stream()
+            .anyMatch(seed -> !seed.isBlank() && !seed.equalsIgnoreCase(NO_SEEDS))
         || isDefined(SeedProvider.class)
         || existing(MemberlistConnectionDetails.class).anyMatch(it -> !it.getSeeds().isEmpty());
   }

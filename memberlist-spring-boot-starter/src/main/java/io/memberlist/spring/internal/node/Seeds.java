@@ -9,6 +9,7 @@ import io.memberlist.internal.net.Seed;
 import io.memberlist.join.PeersFile;
 import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.SeedProvider;
+import io.memberlist.spring.internal.config.LocalPort;
 import io.memberlist.spring.internal.config.PropertiesMemberlistConnectionDetails;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -77,6 +78,22 @@ public final class Seeds {
   /** Returns whether there is any seed, seed provider or former member; false if standalone. */
   public boolean any() {
     return !standalone && (!details.getSeeds().isEmpty() || anyBesidesConfigured());
+  }
+
+  /** Like {@link #any}, but the peers file does not count, since it is empty at the first start. */
+  boolean hasSource() {
+    return !configured().isEmpty() || (!standalone && !providers.get().isEmpty());
+  }
+
+  /** Returns whether there is no seed but the node itself, and the settings do not say so. */
+  boolean leadNowhereFrom(int ownPort) {
+    return providers.get().isEmpty()
+        && !(details instanceof PropertiesMemberlistConnectionDetails properties
+            && properties.saysNone())
+        && configured().stream()
+            .allMatch(seed ->
+                LocalPort.areLoopback(List.of(seed))
+                    && Seed.parse(seed, ownPort).port() == ownPort);
   }
 
   boolean anyBesidesConfigured() {

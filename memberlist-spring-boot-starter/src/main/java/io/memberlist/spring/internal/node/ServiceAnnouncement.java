@@ -8,7 +8,6 @@ import io.memberlist.OperationTimeoutException;
 import io.memberlist.spring.internal.ApplicationThreads;
 import io.memberlist.spring.internal.ServiceTags;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -205,7 +204,6 @@ public final class ServiceAnnouncement
       // The alias is this instance's address in another registry, such as Eureka. Read it only at
       // node startup, because that registry's beans may be slow.
       tags.announceIfRoom(ServiceTags.ALIAS, alias.get());
-      tags.announce(ServiceTags.SINCE, Long.toString(Instant.now().toEpochMilli()));
     }
   }
 
@@ -253,8 +251,7 @@ public final class ServiceAnnouncement
             ? properties.getManagementPort()
             : listeningPort("management");
     boolean separatePort = management > 0 && management != port;
-    boolean changed = tags.announce(ServiceTags.APP, address.serviceId(properties));
-    changed |= tags.announce(ServiceTags.PORT, port > 0 ? String.valueOf(port) : null);
+    boolean changed = tags.announce(ServiceTags.PORT, port > 0 ? String.valueOf(port) : null);
     changed |= tags.announce(ServiceTags.SECURE, secure ? "1" : null);
     changed |=
         tags.announce(

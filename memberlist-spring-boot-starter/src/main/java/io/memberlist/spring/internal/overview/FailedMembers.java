@@ -4,8 +4,6 @@ import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.spring.internal.ApplicationInstances;
-import io.memberlist.spring.internal.ApplicationInstances.Match;
-import io.memberlist.spring.internal.ServiceTags;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -139,9 +137,6 @@ final class FailedMembers {
   }
 
   private static boolean canReplace(Node newcomer, Node failed) {
-    var application = failed.tags().getOrDefault(ServiceTags.APP, "");
-    return !newcomer.name().equals(failed.name())
-        && (ApplicationInstances.match(application, newcomer) == Match.YES
-            || ApplicationInstances.shareCoordinator(failed, newcomer));
+    return !newcomer.name().equals(failed.name()) && ApplicationInstances.same(failed, newcomer);
   }
 }

@@ -7,10 +7,10 @@ import io.memberlist.spring.event.NodeEvent;
 import io.memberlist.spring.event.NodeJoinedEvent;
 import io.memberlist.spring.event.NodeUpdatedEvent;
 import io.memberlist.spring.internal.ApplicationInstances;
-import io.memberlist.spring.internal.ApplicationInstances.Match;
 import io.memberlist.spring.internal.OwnListener;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.advice.Advice;
+import io.memberlist.spring.internal.node.Identity;
 import io.memberlist.spring.internal.node.MemberlistEventPublisher;
 import java.util.List;
 import java.util.Map;
@@ -174,16 +174,11 @@ public final class Overview
   String application() {
     return node.node(name())
         .map(self -> self.tags().get(ServiceTags.APP))
-        .orElseGet(() -> ApplicationInstances.nameIn(context.getEnvironment()));
+        .orElseGet(() -> Identity.ifIn(context).map(Identity::application).orElse(""));
   }
 
   boolean isOtherInstance(Node member) {
-    return !member.name().equals(name())
-        && node.node(name())
-            .filter(self ->
-                ApplicationInstances.match(application(), member) == Match.YES
-                    || ApplicationInstances.shareCoordinator(self, member))
-            .isPresent();
+    return !member.name().equals(name()) && ApplicationInstances.runs(application(), member);
   }
 
   @Override

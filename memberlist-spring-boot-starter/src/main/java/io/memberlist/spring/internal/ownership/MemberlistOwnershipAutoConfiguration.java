@@ -7,7 +7,6 @@ import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.node.ConditionalOnFeatureNode;
 import io.memberlist.spring.internal.node.FeatureNode;
 import io.memberlist.spring.internal.node.InstanceState;
-import io.memberlist.spring.internal.node.MemberlistDiscoveryProperties;
 import io.memberlist.spring.internal.ui.ShardTable;
 import io.memberlist.spring.internal.ui.UiHub;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -63,9 +62,8 @@ public final class MemberlistOwnershipAutoConfiguration implements SmartInitiali
    */
   @Bean(name = NodeOwnership.BEAN_NAME, destroyMethod = "close")
   @Lazy
-  NodeUser memberlistNodeOwnership(
-      FeatureNode features, MemberlistDiscoveryProperties discovery, InstanceState state) {
-    return new NodeOwnership(features, discovery, state, context);
+  NodeUser memberlistNodeOwnership(FeatureNode features, InstanceState state) {
+    return new NodeOwnership(features, state, context);
   }
 
   @Bean(destroyMethod = "")

@@ -1,7 +1,6 @@
 package io.memberlist.spring.internal.ownership;
 
 import io.memberlist.Memberlist;
-import io.memberlist.Node;
 import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.cluster.Owners;
 import io.memberlist.cluster.Ownership;
@@ -11,11 +10,10 @@ import io.memberlist.spring.cluster.OwnershipChangedEvent;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.FeatureMeters;
 import io.memberlist.spring.internal.NodeUser;
-import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.SoleInstance;
 import io.memberlist.spring.internal.node.FeatureNode;
+import io.memberlist.spring.internal.node.Identity;
 import io.memberlist.spring.internal.node.InstanceState;
-import io.memberlist.spring.internal.node.MemberlistDiscoveryProperties;
 import io.memberlist.spring.internal.node.Seeds;
 import java.time.Duration;
 import java.util.Optional;
@@ -46,11 +44,7 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
   private volatile boolean listening = true;
   private @Nullable FeatureMeters meters;
 
-  NodeOwnership(
-      FeatureNode features,
-      MemberlistDiscoveryProperties discovery,
-      InstanceState state,
-      ConfigurableApplicationContext context) {
+  NodeOwnership(FeatureNode features, InstanceState state, ConfigurableApplicationContext context) {
     var properties =
         Binder.get(context.getEnvironment())
             .bindOrCreate("memberlist.ownership", MemberlistOwnershipProperties.class);
@@ -58,7 +52,7 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
     node = features.node();
     this.context = context;
     takeoverDelay = properties.getTakeoverDelay();
-    application = ApplicationInstances.nameIn(context.getEnvironment(), discovery.getServiceId());
+    application = Identity.in(context).application();
     this.state = state;
     sole = features.isStandIn() ? null : SoleInstance.in(context.getEnvironment());
     ownership =
@@ -92,28 +86,14 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
   public ManagedOwnership.Builder builderFor(Memberlist member) {
     return Ownership.builder(member, application)
         .takeoverDelay(takeoverDelay)
-        .candidates((name, other) ->
-            ApplicationInstances.mayRun(name, other) || isRenamedAlike(name, member, other));
-  }
-
-  /**
-   * Returns whether {@code name} is this application's original name, and the member's application
-   * tag is absent or matches this instance's current one. A Spring Cloud refresh can change that
-   * tag, but the instances must keep sharing their keys.
-   */
-  private boolean isRenamedAlike(String name, Memberlist local, Node member) {
-    return name.equalsIgnoreCase(application)
-        && local
-            .node(local.config().name())
-            .map(self -> self.tags().get(ServiceTags.APP))
-            .filter(tag -> ApplicationInstances.mayRun(tag, member))
-            .isPresent();
+        .candidates(ApplicationInstances::mayRun);
   }
 
   /** Makes this instance take a share of the keys whenever it is ready. */
   synchronized Ownership takePart() {
     var following = readiness;
     if (following == null) {
+      Identity.in(context).requireInstances("ownership", node);
       boolean hasSeeds = context.getBean(Seeds.class).any();
       following = new Readiness(node, ownership, state, hasSeeds, sole != null, context);
       context.addApplicationListener(following);

@@ -13,6 +13,7 @@ import io.memberlist.spring.internal.OwnListener;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.Traces;
 import io.memberlist.spring.internal.node.FeatureNode;
+import io.memberlist.spring.internal.node.Identity;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
 import io.memberlist.spring.request.ClusterRequests;
 import io.memberlist.spring.request.Question;
@@ -71,7 +72,7 @@ final class NodeRequests implements NodeUser, AutoCloseable {
     this.limits = limits;
     this.owners = owners;
     payloads = payloadsIn(context, limits);
-    configuredName = ApplicationInstances.nameIn(context.getEnvironment());
+    configuredName = Identity.ifIn(context).map(Identity::application).orElse("");
     handlers = new ConcurrentHashMap<>();
     requests = Requests.open(node, limits, settings);
     requests.trace(new ObservedRequests(Traces.of(context)));
@@ -118,6 +119,7 @@ final class NodeRequests implements NodeUser, AutoCloseable {
         Binder.get(context.getEnvironment())
             .bindOrCreate("memberlist.requests", MemberlistRequestsProperties.class)
             .toLimits();
+    Identity.in(context).requireTags("a cluster request", node);
     var parent = context.getParent();
     if (parent != null
         && parent.containsBean(BEAN_NAME)
@@ -159,7 +161,10 @@ final class NodeRequests implements NodeUser, AutoCloseable {
       throw new IllegalStateException("the node is not running, so it cannot ask");
     }
     var names =
-        node.members().stream().filter(each -> runs(each, application)).map(Node::name).toList();
+        node.members().stream()
+            .filter(each -> ApplicationInstances.runs(application, each))
+            .map(Node::name)
+            .toList();
     boolean lastOneHasLeft =
         node.status() == Memberlist.Status.LEFT && application.equalsIgnoreCase(application());
     if (names.isEmpty() && !lastOneHasLeft && !application.equals(lastUnknown)) {
@@ -169,23 +174,6 @@ final class NodeRequests implements NodeUser, AutoCloseable {
           application);
     }
     return names;
-  }
-
-  /**
-   * Returns whether a member is an instance of the application. Unlike an event, a request is not
-   * filtered by its receiver. So a member without an application name counts only if this instance
-   * has none either, and both share a coordinator.
-   */
-  private boolean runs(Node member, String application) {
-    return switch (ApplicationInstances.match(application, member)) {
-      case YES -> true;
-      case NO -> false;
-      case UNKNOWN ->
-          application.equalsIgnoreCase(application())
-              && node.node(node.config().name())
-                  .filter(local -> ApplicationInstances.shareCoordinator(local, member))
-                  .isPresent();
-    };
   }
 
   Owners ownersOf(String application) {

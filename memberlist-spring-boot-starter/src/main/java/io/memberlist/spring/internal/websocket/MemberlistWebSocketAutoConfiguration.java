@@ -2,11 +2,10 @@ package io.memberlist.spring.internal.websocket;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
-import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.aot.FrozenSettings;
 import io.memberlist.spring.internal.node.ConditionalOnFeatureNode;
-import io.memberlist.spring.internal.node.MemberlistDiscoveryProperties;
+import io.memberlist.spring.internal.node.Identity;
 import io.memberlist.spring.internal.relay.LossMeters;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -32,14 +31,11 @@ public final class MemberlistWebSocketAutoConfiguration {
    */
   @Bean
   @Lazy(false)
-  @Nullable WebSocketRelay memberlistWebSocketRelay(
-      ConfigurableApplicationContext context, MemberlistDiscoveryProperties discovery) {
+  @Nullable WebSocketRelay memberlistWebSocketRelay(ConfigurableApplicationContext context) {
     if (!context.getEnvironment().getProperty(FrozenSettings.WEBSOCKET, Boolean.class, true)) {
       return null;
     }
-    var application =
-        ApplicationInstances.nameIn(context.getEnvironment(), discovery.getServiceId());
-    return new WebSocketRelay(context, application);
+    return new WebSocketRelay(context, Identity.in(context).application());
   }
 
   @Configuration(proxyBeanMethods = false)

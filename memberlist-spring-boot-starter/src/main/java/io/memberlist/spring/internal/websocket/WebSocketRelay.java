@@ -12,6 +12,7 @@ import io.memberlist.spring.cluster.LocalClients;
 import io.memberlist.spring.internal.ApplicationInstances;
 import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.ServiceTags;
+import io.memberlist.spring.internal.node.Identity;
 import io.memberlist.spring.internal.relay.Losses;
 import io.memberlist.spring.internal.relay.RelayChannel;
 import io.memberlist.spring.internal.status.FeatureStatus;
@@ -82,6 +83,7 @@ public final class WebSocketRelay
   }
 
   private void connect(SimpleBrokerMessageHandler broker, Memberlist node) {
+    Identity.ifIn(context).ifPresent(each -> each.requireInstances("the WebSocket relay", node));
     var local = new LocalBroker(broker, context);
     PublishOrder.preserve(broker);
     // Members that announce no application name also get the messages, and filter them.

@@ -119,14 +119,13 @@ class OverviewEndpointTest {
     try (var a = TestApplication.startLean(List.of(Shop.class, Work.class), "memberlist.name=a")) {
       assertThat(all(a, "advice", "id")).isEmpty();
       var seeds = "memberlist.join.seeds=" + a.seed();
-      try (var b = second("b", "", seeds, "memberlist.advice.application-name=false")) {
+      try (var b = second("b", "", seeds, "memberlist.advice.broker=false")) {
         await().until(() -> log.getAll().contains(BLOCK));
 
         assertThat(all(a, "advice", "id"))
-            .containsSubsequence("sockjs", "scheduled", "broker", "application-name")
+            .containsSubsequence("sockjs", "scheduled", "broker")
             .doesNotContain("sessions");
         assertThat(log).contains("every instance: Work.everywhere.");
-        assertThat(log.getAll()).containsPattern("Set spring.application.name.*Stop all instances");
         assertThat(b.context().getBean(Overview.class).advice()).isEmpty();
 
         a.get("/login");

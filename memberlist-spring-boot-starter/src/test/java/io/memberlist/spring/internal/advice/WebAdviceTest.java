@@ -7,6 +7,8 @@ import io.memberlist.spring.test.TestApplication;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.WebSession;
@@ -28,6 +30,12 @@ class WebAdviceTest {
     }
   }
 
+  @EnableScheduling
+  static class Everywhere {
+    @Scheduled(cron = "0 0 0 1 1 *")
+    public void run() {}
+  }
+
   @RestController
   static class ReactiveLogin {
     @GetMapping("/login")
@@ -39,7 +47,8 @@ class WebAdviceTest {
 
   @Test
   void sockJsIsNamedWithoutStomp() {
-    try (var a = TestApplication.startLean(List.of(Chat.class), "memberlist.name=a");
+    try (var a =
+            TestApplication.startLean(List.of(Chat.class, Everywhere.class), "memberlist.name=a");
         var b = secondInstance(a)) {
       awaitMeeting(a, b);
 
@@ -51,7 +60,7 @@ class WebAdviceTest {
   void theSessionsOfWebFluxAreNamedAfterTheFirstLogin() {
     try (var a =
             TestApplication.startLean(
-                List.of(ReactiveLogin.class),
+                List.of(ReactiveLogin.class, Everywhere.class),
                 "memberlist.name=a",
                 "spring.main.web-application-type=reactive");
         var b = secondInstance(a)) {
@@ -69,9 +78,9 @@ class WebAdviceTest {
         List.of(), "memberlist.name=b", "memberlist.join.seeds=" + first.seed());
   }
 
-  /** Without an application name, there is always some advice once the instances have met. */
+  /** The advice exists once the instances have met. */
   private static void awaitMeeting(TestApplication a, TestApplication b) {
-    await().until(() -> b.memberlist().numMembers() == 2 && advice(a).contains("application-name"));
+    await().until(() -> b.memberlist().numMembers() == 2 && advice(a).contains("scheduled"));
   }
 
   private static List<String> advice(TestApplication application) {

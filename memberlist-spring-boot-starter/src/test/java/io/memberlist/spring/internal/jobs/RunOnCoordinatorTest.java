@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.memberlist.Config;
 import io.memberlist.Delegate;
 import io.memberlist.Memberlist;
+import io.memberlist.Tags;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.cluster.RunOnCoordinator;
@@ -14,10 +15,10 @@ import io.memberlist.spring.event.MessageReceivedEvent;
 import io.memberlist.spring.internal.node.AnnouncedTags;
 import io.memberlist.spring.internal.node.InstanceState;
 import io.memberlist.spring.internal.node.MemberlistEventPublisher;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -137,7 +138,7 @@ class RunOnCoordinatorTest {
   static class OwnMetadata implements Delegate {
     @Override
     public byte[] nodeMeta(int limit) {
-      return "version 7".getBytes(StandardCharsets.UTF_8);
+      return Tags.encode(Map.of("version", "7"));
     }
   }
 
@@ -214,17 +215,6 @@ class RunOnCoordinatorTest {
     @Async
     @EventListener
     void on(MessageReceivedEvent event) {}
-  }
-
-  @Test
-  void theAdviceToAddTagsToADelegateWarnsOfARollingRestart(CapturedOutput output) {
-    runner
-        .withUserConfiguration(OwnMetadata.class)
-        .run(context -> await().until(() -> output.getAll().contains("has no application name")));
-
-    assertThat(output.getAll().lines().filter(line -> line.contains("Tags.encode(")))
-        .hasSize(2)
-        .allMatch(line -> line.contains("Stop all instances") && line.contains("every job twice"));
   }
 
   @Test

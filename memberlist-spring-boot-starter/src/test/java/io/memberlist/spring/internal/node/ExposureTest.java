@@ -19,7 +19,6 @@ import io.memberlist.spring.autoconfigure.SeedProvider;
 import io.memberlist.spring.event.EventOrigin;
 import io.memberlist.spring.event.NodeJoinedEvent;
 import io.memberlist.spring.internal.seeds.MemberlistJdbcAutoConfiguration;
-import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.test.AllFeatures;
 import io.memberlist.spring.test.Ports;
 import java.io.IOException;
@@ -27,7 +26,6 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -339,27 +337,6 @@ class ExposureTest {
         .run(first ->
             running("bind-port=0 join.seeds=localhost:" + node(first).config().bindPort())
                 .run(second -> await().until(() -> node(first).numMembers() == 2)));
-  }
-
-  @Test
-  void theMachinesOtherAddressesAreWatchedOnlyWhileTheApplicationRuns() throws IOException {
-    var address = new InetSocketAddress(ownAddress(), Ports.free());
-
-    running("bind-port=" + address.getPort())
-        .run(context -> {
-          for (int start = 0; start < 2; start++) {
-            try (var socket = new Socket(address.getAddress(), address.getPort())) {
-              assertThat(socket.getInputStream().read()).isEqualTo(-1);
-            }
-            // This machine's own connections are no problem.
-            assertThat(FeatureStatus.problemsOfAll(context.getBeanFactory())).isEmpty();
-            context.stop();
-            assertFree(address);
-            context.start();
-          }
-        });
-
-    assertFree(address);
   }
 
   private static void assertFree(InetSocketAddress address) throws IOException {

@@ -1,7 +1,6 @@
 package io.memberlist.spring.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import ch.qos.logback.classic.Level;
@@ -20,18 +19,14 @@ import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanUtils;
-import org.springframework.boot.cloud.CloudPlatform;
 
 /** A join that fails is worth a warning only if the seeds cannot merely be starting too. */
 class JoinLogTest {
@@ -40,32 +35,19 @@ class JoinLogTest {
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
   private Instant now = Instant.EPOCH;
   private int attempts;
-  private final List<Runnable> afterThirtySeconds = new ArrayList<>();
   private final Memberlist node =
       Memberlist.of(Config.lan().name("a").bindAddr("127.0.0.1").bindPort(0).build());
-  private int missingThreads;
-  private JoinTask task = taskOn(null);
-
-  private JoinTask taskOn(CloudPlatform platform) {
-    return new JoinTask(
-        node,
-        List::of,
-        () -> true,
-        new MemberlistProperties.Join(),
-        Backoff.DEFAULT,
-        new EventQueue(new MemberlistProperties()),
-        BeanUtils.instantiateClass(JoinBoard.class),
-        Thread::new,
-        () -> now,
-        new LoopbackSeeds(platform, this::runAfterThirtySeconds));
-  }
-
-  private void runAfterThirtySeconds(Runnable warning) {
-    if (missingThreads-- > 0) {
-      throw new OutOfMemoryError("unable to create native thread");
-    }
-    afterThirtySeconds.add(warning);
-  }
+  private final JoinTask task =
+      new JoinTask(
+          node,
+          List::of,
+          () -> true,
+          new MemberlistProperties.Join(),
+          Backoff.DEFAULT,
+          new EventQueue(new MemberlistProperties()),
+          BeanUtils.instantiateClass(JoinBoard.class),
+          Thread::new,
+          () -> now);
 
   @BeforeEach
   void listen() {
@@ -122,9 +104,8 @@ class JoinLogTest {
         .doesNotContain("owns no keys");
   }
 
-  private void findOnlyItself(CloudPlatform platform, String... seeds) {
+  private void findOnlyItself(String... seeds) {
     node.start();
-    task = taskOn(platform);
     var cause = new MemberlistException("only this node itself answered");
     for (int attempt = 1; attempt <= 3; attempt++) {
       task.onFailure(
@@ -141,46 +122,12 @@ class JoinLogTest {
         .toList();
   }
 
-  private List<String> warningsAfterThirtySeconds() {
-    afterThirtySeconds.forEach(Runnable::run);
-    return logged(Level.WARN);
-  }
-
-  @Test
-  void aShortageOfThreadsEndsNeitherTheAttemptsNorTheWarningOfALoopbackSeed() {
-    missingThreads = 1;
-
-    assertThat(catchThrowable(() -> findOnlyItself(CloudPlatform.KUBERNETES, "localhost")))
-        .isNull();
-    assertThat(warningsAfterThirtySeconds()).hasSize(1);
-  }
-
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "localhost:7946",
-        "LOCALHOST",
-        "127.0.0.1:7000",
-        "[::1]:7946",
-        "localhost 127.0.0.1"
-      })
-  void loopbackSeedsOnAPlatformAreWarnedOfOnceAfterThirtySeconds(String seeds) {
-    findOnlyItself(CloudPlatform.KUBERNETES, seeds.split(" "));
+  @ValueSource(strings = {"localhost:7946", "LOCALHOST", "[::1]:7946", "localhost 127.0.0.1"})
+  void anInstanceThatIsAloneSaysThatItsSeedsAreOnLoopback(String seeds) {
+    findOnlyItself(seeds.split(" "));
+
     assertThat(logged(Level.WARN)).isEmpty();
-
-    assertThat(warningsAfterThirtySeconds())
-        .singleElement(STRING)
-        .contains(
-            "instances on other hosts cannot find", "memberlist.join.seeds", "headless Service");
-  }
-
-  @ParameterizedTest
-  @NullSource
-  @EnumSource(names = "NONE")
-  void elsewhereTheInfoLineSaysIt(CloudPlatform none) {
-    findOnlyItself(none, "localhost:7946");
-
-    assertThat(warningsAfterThirtySeconds()).isEmpty();
     assertThat(logged(Level.INFO))
         .singleElement(STRING)
         .startsWith("This node is alone")
@@ -189,28 +136,10 @@ class JoinLogTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"orders-gossip", "localhost:7946 a/10.0.0.5:7946"})
-  void theFirstInstanceWithOtherSeedsIsNotWarned(String seeds) {
-    findOnlyItself(CloudPlatform.KUBERNETES, seeds.split(" "));
+  void theFirstInstanceWithOtherSeedsDoesNot(String seeds) {
+    findOnlyItself(seeds.split(" "));
 
-    assertThat(warningsAfterThirtySeconds()).isEmpty();
+    assertThat(logged(Level.WARN)).isEmpty();
     assertThat(logged(Level.INFO)).singleElement(STRING).doesNotContain("other hosts");
-  }
-
-  @Test
-  void anInstanceThatHasBeenJoinedIsNotWarned() {
-    findOnlyItself(CloudPlatform.KUBERNETES, "localhost:7946");
-
-    task.onJoined(4, 0);
-
-    assertThat(warningsAfterThirtySeconds()).isEmpty();
-  }
-
-  @Test
-  void anInstanceThatIsStoppingIsNotWarned() {
-    findOnlyItself(CloudPlatform.KUBERNETES, "localhost:7946");
-
-    task.cancel();
-
-    assertThat(warningsAfterThirtySeconds()).isEmpty();
   }
 }

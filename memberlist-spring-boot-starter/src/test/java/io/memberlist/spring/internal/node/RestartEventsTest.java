@@ -16,10 +16,8 @@ import io.memberlist.spring.event.NodeLeftEvent;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.jobs.MemberlistCoordinatorAutoConfiguration;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,50 +69,6 @@ class RestartEventsTest {
           restart(context, () -> {});
           assertThat(node.localNode().tags().get(ServiceTags.LIFE)).isNotNull().isNotEqualTo(first);
         });
-  }
-
-  @Test
-  void theLifeTakesOnlyRoomThatNoOtherTagNeeds() {
-    var tags = new AnnouncedTags(Map.of("large", "x".repeat(460)));
-    tags.announce(ServiceTags.APP, "orders");
-    tags.beginLife();
-    assertThat(tags.all()).containsKey(ServiceTags.LIFE);
-
-    tags.announceIfRoom("version", "1.2.3");
-
-    assertThat(Tags.decode(tags.encode(512))).containsOnlyKeys("large", ServiceTags.APP, "version");
-  }
-
-  /** Fills the metadata nearly to its limit, as far as it can know. */
-  record FillingDelegate(NodeTags tags) implements Delegate {
-    @Override
-    public byte[] nodeMeta(int limit) {
-      var all = new HashMap<>(tags.all());
-      var life = Objects.requireNonNull(all.remove(ServiceTags.LIFE));
-      all.put("own", "x".repeat(limit - Tags.encode(all).length - 10));
-      all.put(ServiceTags.LIFE, life);
-      return Tags.encode(all);
-    }
-  }
-
-  @Test
-  void theLifeGivesWayToTagsThatADelegateAdds() {
-    runner()
-        .withConfiguration(AutoConfigurations.of(MemberlistCoordinatorAutoConfiguration.class))
-        .withBean(FillingDelegate.class)
-        .run(context ->
-            assertThat(context.getBean(Memberlist.class).localNode().tags())
-                .containsKeys("own", ServiceTags.APP)
-                .doesNotContainKey(ServiceTags.LIFE));
-  }
-
-  @Test
-  void aNodeThatNamesNoApplicationKeepsTheNamesOfItsTags() {
-    var tags = new AnnouncedTags(Map.of("zone", "a"));
-
-    tags.beginLife();
-
-    assertThat(tags.all()).containsOnlyKeys("zone");
   }
 
   @Test

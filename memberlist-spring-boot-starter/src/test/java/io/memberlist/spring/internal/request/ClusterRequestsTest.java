@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.memberlist.Delegate;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.Tags;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.cluster.request.Answer;
 import io.memberlist.cluster.request.Answer.Failure;
@@ -85,9 +86,9 @@ class ClusterRequestsTest {
   }
 
   @Test
-  void instancesWhoseDelegateSuppliesTheMetadataAskEachOtherButNoNamedApplication() {
+  void instancesWhoseDelegateSuppliesTheMetadataAskOnlyTheirOwnApplication() {
     var unnamed = Shop.RUNNER.withBean(OwnMetadata.class);
-    var named = shop(Shop.RUNNER, "web").withPropertyValues("spring.application.name=web");
+    var named = shop(unnamed, "web").withPropertyValues("spring.application.name=web");
     shop(unnamed, "a")
         .run(a ->
             shop(unnamed, "b")
@@ -111,7 +112,7 @@ class ClusterRequestsTest {
   static class OwnMetadata implements Delegate {
     @Override
     public byte[] nodeMeta(int limit) {
-      return new byte[] {1, 2, 3};
+      return Tags.encode(Map.of("rack", "r7"));
     }
   }
 

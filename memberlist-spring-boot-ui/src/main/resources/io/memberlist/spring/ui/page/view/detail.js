@@ -30,11 +30,17 @@ function events(state, name) {
   return own.length ? own.map((e) => html`<div><time>${clock(e.t)}</time> ${entry(e)[2]}</div>`) : nothing;
 }
 
+/** Returns whether two members run one application. One that names none is nobody's instance. */
+export function areInstances(one, other) {
+  const name = one?.tags?.['boot.app']?.toLowerCase();
+  return name !== undefined && name === other?.tags?.['boot.app']?.toLowerCase();
+}
+
 /** Returns the URL of the live page of another instance of this application, or null. */
 export function pageOf(m, state) {
   const own = [...state.members.values()].find((one) => one.self);
   const port = m.tags?.['boot.port'];
-  if (m.self || m.s !== 'ALIVE' || m.tags?.['boot.app'] !== own?.tags?.['boot.app']) return null;
+  if (m.self || m.s !== 'ALIVE' || !areInstances(m, own)) return null;
   // Tags are untrusted: a port such as "1@example.org" would change the URL's host.
   if (!/^\d{1,5}$/.test(port)) return null;
   const named = /^[\w.-]+$/.test(m.tags['boot.host'] ?? '');

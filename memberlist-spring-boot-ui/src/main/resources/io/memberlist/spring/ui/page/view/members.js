@@ -5,7 +5,7 @@ import { icon, marked, safe } from '../icons.js';
 import { natural } from '../names.js';
 import { now } from '../stream.js';
 import { STATES, age, ago, clock, healthy, memberState, plural, problemsOf, versions } from '../words.js';
-import { detail } from './detail.js';
+import { areInstances, detail } from './detail.js';
 import { dismissal } from './dismiss.js';
 import { shardLines, shardsOf } from './shards.js';
 
@@ -88,8 +88,8 @@ function compare(a, b) {
  */
 function ordered(rows, state, ui) {
   const by = COLUMNS.find((column) => column.id === ui.sort.column)?.by;
-  const own = rows.find(({ m }) => m.self)?.m.tags?.['boot.app'];
-  const foreign = ({ m }) => Number((m.tags?.['boot.app'] ?? own) !== own);
+  const own = rows.find(({ m }) => m.self)?.m;
+  const foreign = ({ m }) => Number(!m.self && m.tags?.['boot.app'] !== undefined && !areInstances(m, own));
   rows.sort((a, b) => (by ? (ui.sort.down ? -1 : 1) * compare(by(a, state), by(b, state)) : a.order - b.order || foreign(a) - foreign(b)) || natural(a.n, b.n));
   const filter = ui.filter.trim().toLowerCase();
   return filter ? rows.filter(({ m }) => filter.split(/[\s,]+/).every((word) => text(m).includes(word))) : rows;
