@@ -7,6 +7,8 @@ import io.memberlist.internal.UntrustedText;
 import io.memberlist.internal.net.FormerMember;
 import io.memberlist.spring.autoconfigure.SeedProvider;
 import io.memberlist.spring.internal.Durations;
+import io.memberlist.spring.internal.InvalidMemberlistPropertyException;
+import io.memberlist.spring.internal.PropertyViolations;
 import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.node.Phases;
 import io.memberlist.spring.internal.seeds.SeedTable.Row;
@@ -14,6 +16,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -40,8 +43,14 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
 
   private static final int RENEWALS_PER_EXPIRY = 3;
 
-  /** How long the first attempt to join, and the shutdown, wait for the database. */
+  /** How long the start, the first attempt to join and the shutdown wait for the database. */
   static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  private static final String REMEDY =
+      ("If the table is missing, create it with classpath:%s, or set '%s.initialize-schema' to"
+              + " 'always' for a user who may create tables. Otherwise, grant the database user"
+              + " SELECT, INSERT, UPDATE and DELETE on it")
+          .formatted(SeedTable.SCHEMA, PREFIX);
 
   private final SeedTable table;
   private final Supplier<Memberlist> memberlist;
@@ -169,15 +178,17 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
       return;
     }
     lastFailure = failure.getClass();
-    var reason = NestedExceptionUtils.getMostSpecificCause(failure).toString();
     log.warn(
-        "Cannot use the table of seeds {}, so new instances may not find this one: {}. {}",
+        "Cannot use the table of seeds {}, so new instances may not find this one: {}. {}.",
         properties.getTableName(),
-        reason.replaceAll("\\s+", " "),
+        reasonOf(failure),
         failure instanceof SeedTable.UnreadableTableException
-            ? "If the table is missing, create it with classpath:%s, or set '%s.initialize-schema' to 'always' for a user who may create tables. Otherwise, grant the database user SELECT, INSERT, UPDATE and DELETE on it."
-                .formatted(SeedTable.SCHEMA, PREFIX)
-            : "The cluster keeps running, and this node keeps trying.");
+            ? REMEDY
+            : "The cluster keeps running, and this node keeps trying");
+  }
+
+  private static String reasonOf(Throwable failure) {
+    return NestedExceptionUtils.getMostSpecificCause(failure).toString().replaceAll("\\s+", " ");
   }
 
   /** Returns the seconds since the table was last brought up to date. */
@@ -185,6 +196,7 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
     return (System.nanoTime() - renewedNanos) / 1e9;
   }
 
+  /** Fails the start if the table is missing or unwritable, but not if the database is down. */
   @Override
   public synchronized void start() {
     if (MockedNodes.isMock(memberlist.get())) {
@@ -192,8 +204,28 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
     }
     long period = properties.getExpiry().toMillis() / RENEWALS_PER_EXPIRY;
     awaited = null;
-    worker = Executors.newSingleThreadScheduledExecutor(threads);
+    var starting = Executors.newSingleThreadScheduledExecutor(threads);
+    var check = starting.submit(this::whyUnusable);
+    if (completesInTime(check) && check.resultNow().isPresent()) {
+      starting.shutdown();
+      var reason =
+          "needs the table %s, or the instances cannot find each other: %s. %s"
+              .formatted(properties.getTableName(), check.resultNow().get(), REMEDY);
+      throw new InvalidMemberlistPropertyException(
+          new PropertyViolations(PREFIX + ".").refuse("enabled", true, reason).all());
+    }
+    worker = starting;
     worker.scheduleWithFixedDelay(this::renew, period, period, TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns why the database rejects the table. Other failures may pass, and are thrown. */
+  private Optional<String> whyUnusable() throws SQLException {
+    try {
+      table.check();
+      return Optional.empty();
+    } catch (SeedTable.UnreadableTableException e) {
+      return Optional.of(reasonOf(e));
+    }
   }
 
   @Override

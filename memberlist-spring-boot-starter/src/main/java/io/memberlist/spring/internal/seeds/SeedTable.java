@@ -97,6 +97,26 @@ final class SeedTable {
     });
   }
 
+  /**
+   * Tries what {@link #renew} needs, but changes no row. It creates the table if that is allowed.
+   *
+   * @throws UnreadableTableException if the table is missing or cannot be written
+   */
+  void check() throws SQLException {
+    var update = "UPDATE %s SET expires_at = 0, node_name = node_name WHERE 1 = 0";
+    var insert =
+        "INSERT INTO %1$s (expires_at, node_name, cluster_label, address)"
+            + " SELECT expires_at, node_name, cluster_label, address FROM %1$s WHERE 1 = 0";
+    connected(connection -> {
+      nowInExistingTable(connection);
+      try {
+        return update(connection, update) + update(connection, insert);
+      } catch (SQLException e) {
+        throw isRefusal(e) || isReadOnly(e) ? new UnreadableTableException(e) : e;
+      }
+    });
+  }
+
   /** Deletes an instance's row, unless another instance has taken over its address. */
   void delete(Row own) throws SQLException {
     var sql = "DELETE FROM %s WHERE cluster_label = ? AND address = ? AND node_name = ?";
@@ -194,6 +214,11 @@ final class SeedTable {
    */
   private static boolean isRefusal(SQLException e) {
     return String.valueOf(e.getSQLState()).matches("42.*|S000[125]|90096");
+  }
+
+  /** Returns whether the error means a read-only connection, by the standard's code or H2's. */
+  private static boolean isReadOnly(SQLException e) {
+    return String.valueOf(e.getSQLState()).matches("25006|90097");
   }
 
   private long nowInExistingTable(Connection connection) throws SQLException {

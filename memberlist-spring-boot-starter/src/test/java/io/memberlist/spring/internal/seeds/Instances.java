@@ -1,7 +1,10 @@
 package io.memberlist.spring.internal.seeds;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.internal.InvalidMemberlistPropertyException;
 import java.time.Duration;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
@@ -35,6 +38,15 @@ final class Instances {
     return withoutDatabase()
         .withBean(DataSource.class, () -> dataSource)
         .withPropertyValues("memberlist.name=" + name);
+  }
+
+  static void assertRefused(ApplicationContextRunner instance, String... words) {
+    instance.run(context ->
+        assertThat(context)
+            .getFailure()
+            .rootCause()
+            .isInstanceOf(InvalidMemberlistPropertyException.class)
+            .hasMessageContainingAll(words));
   }
 
   static int members(ApplicationContext context) {

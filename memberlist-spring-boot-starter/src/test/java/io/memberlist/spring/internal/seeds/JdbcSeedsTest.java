@@ -14,22 +14,39 @@ import io.memberlist.spring.autoconfigure.jdbc.MemberlistDataSource;
 import io.memberlist.spring.internal.seeds.SeedTable.Row;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.sql.init.dependency.AbstractBeansOfTypeDatabaseInitializerDetector;
+import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
+import org.springframework.boot.sql.init.dependency.DatabaseInitializerDetector;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("boot")
 @Tag("sockets")
 class JdbcSeedsTest {
+
+  private static final String NEVER = "memberlist.join.jdbc.initialize-schema=never";
 
   private final DataSource database = Sql.h2();
   private final MemberlistJdbcProperties properties = new MemberlistJdbcProperties();
@@ -181,6 +198,68 @@ class JdbcSeedsTest {
     Instances.named("a", database)
         .withUserConfiguration(Marked.class)
         .run(a -> await().until(() -> names(Marked.DATABASE).size() == 1));
+  }
+
+  @Test
+  void aMissingTableEndsTheStart() {
+    Instances.assertRefused(
+        Instances.named("a", database).withPropertyValues(NEVER),
+        "needs the table memberlist_seeds",
+        SeedTable.SCHEMA);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SELECT, INSERT", "SELECT, UPDATE", "INSERT, UPDATE"})
+  void aTableThatTheUserMayNotRenewEndsTheStart(String rights) throws SQLException {
+    new SeedTable(database, properties).renew(new Row("", "127.0.0.1:1", "gone"));
+    Sql.run(database, "CREATE USER app PASSWORD 'hunter2'");
+    Sql.run(database, "GRANT " + rights + " ON memberlist_seeds TO app");
+    var limited = new JdbcDataSource();
+    limited.setURL(((JdbcDataSource) database).getURL().replaceFirst(";.*", ""));
+    limited.setUser("app");
+    limited.setPassword("hunter2");
+
+    Instances.assertRefused(
+        Instances.named("a", limited).withPropertyValues(NEVER), "grant the database user");
+  }
+
+  @Test
+  void aDatabaseThatIsDownDoesNotEndTheStart() throws SQLException {
+    var down = mock(DataSource.class);
+    when(down.getConnection()).thenThrow(new SQLException("connection refused"));
+
+    Instances.named("a", down).run(a -> assertThat(a).hasNotFailed());
+  }
+
+  @Test
+  void aLazyMigrationCreatesTheTableBeforeItIsChecked(@TempDir Path folder) throws IOException {
+    Files.writeString(
+        Files.createDirectory(folder.resolve("META-INF")).resolve("spring.factories"),
+        DatabaseInitializerDetector.class.getName() + "=" + MigrationDetector.class.getName());
+    try (var loader =
+        new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
+      Instances.named("a", database)
+          .withClassLoader(loader)
+          .withPropertyValues(NEVER)
+          .withUserConfiguration(Migration.class)
+          .run(a -> assertThat(a).hasNotFailed());
+    }
+  }
+
+  /** Orders the migration in the way that Spring Boot orders Flyway and Liquibase. */
+  static class MigrationDetector extends AbstractBeansOfTypeDatabaseInitializerDetector {
+    @Override
+    protected Set<Class<?>> getDatabaseInitializerBeanTypes() {
+      return Set.of(Migration.class);
+    }
+  }
+
+  @Lazy
+  @Import(DatabaseInitializationDependencyConfigurer.class)
+  static class Migration {
+    Migration(DataSource database) throws SQLException {
+      Sql.run(database, "RUNSCRIPT FROM 'classpath:" + SeedTable.SCHEMA + "'");
+    }
   }
 
   @Test

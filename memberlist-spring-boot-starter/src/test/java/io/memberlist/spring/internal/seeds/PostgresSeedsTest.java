@@ -5,6 +5,7 @@ import static io.memberlist.spring.internal.seeds.Instances.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.spring.internal.seeds.SeedTable.Row;
+import java.sql.SQLException;
 import java.util.function.IntSupplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
@@ -48,14 +49,22 @@ class PostgresSeedsTest extends SeedTableContract {
   }
 
   @Test
-  void byDefaultNoTableIsCreatedAndOneLineSaysWhatToDo(CapturedOutput log) {
-    Instances.named("a", dataSource())
-        .run(a -> {
-          await().until(() -> log.getOut().contains("Cannot use the table of seeds"));
-          assertThat(log.getOut())
-              .contains("relation \"memberlist_seeds\" does not exist")
-              .contains("'memberlist.join.jdbc.initialize-schema' to 'always'");
-        });
+  void byDefaultNoTableIsCreatedAndTheStartFails() {
+    Instances.assertRefused(
+        Instances.named("a", dataSource()),
+        "relation \"memberlist_seeds\" does not exist",
+        "'memberlist.join.jdbc.initialize-schema' to 'always'");
+  }
+
+  @Test
+  void aReadOnlyReplicaFailsTheStart() throws SQLException {
+    table().check();
+    var replica = new PGSimpleDataSource();
+    replica.setURL(((PGSimpleDataSource) dataSource()).getURL());
+    replica.setUser(((PGSimpleDataSource) dataSource()).getUser());
+    replica.setOptions("-c default_transaction_read_only=on");
+
+    Instances.assertRefused(Instances.named("a", replica), "read-only");
   }
 
   @Test
@@ -69,11 +78,11 @@ class PostgresSeedsTest extends SeedTableContract {
     limited.setURL(((PGSimpleDataSource) dataSource()).getURL());
     limited.setUser("app");
 
-    Instances.named("a", limited)
-        .run(a -> await().until(() -> log.getOut().contains("SELECT, INSERT, UPDATE and DELETE")));
+    Instances.assertRefused(Instances.named("a", limited), "SELECT, INSERT, UPDATE and DELETE");
 
     Sql.run(dataSource(), "GRANT INSERT, UPDATE ON memberlist_seeds TO app");
     var table = new SeedTable(limited, properties);
+    table.check();
     assertThat(table.renew(own)).containsExactly(crashed, own);
     assertThat(table.renew(own)).isEmpty();
     assertThat(log.getOut()).containsOnlyOnce("the right to DELETE");

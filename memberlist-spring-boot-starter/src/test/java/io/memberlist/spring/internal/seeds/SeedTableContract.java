@@ -200,6 +200,18 @@ abstract class SeedTableContract {
   }
 
   @Test
+  void theCheckCreatesTheTableAndChangesNoRow() throws SQLException {
+    table().check();
+    assertThat(names()).isEmpty();
+    table().renew(A);
+
+    table().check();
+
+    assertThat(table().renew(B)).containsExactly(A);
+    assertThat(names()).containsExactly("a", "b");
+  }
+
+  @Test
   void theTableCanHaveAnotherNameAndSchema() throws SQLException {
     Sql.run(dataSource(), "CREATE SCHEMA ops");
     properties.setTableName("ops.peers");
