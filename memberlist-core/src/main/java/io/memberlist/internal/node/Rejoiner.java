@@ -196,11 +196,17 @@ final class Rejoiner {
     return all;
   }
 
+  private MissingSeeds findMissing(Collection<String> seeds, int maxAddresses) {
+    return findMissing(seeds, maxAddresses, new HashSet<>());
+  }
+
   /**
    * Resolves seeds in random order until enough addresses are found, for a limited time. The work
    * of a round must not grow with the number of seeds or with the slowness of name servers.
+   *
+   * @param unresolved the seeds to skip, to which those without an address are added
    */
-  MissingSeeds findMissing(Collection<String> seeds, int maxAddresses) {
+  MissingSeeds findMissing(Collection<String> seeds, int maxAddresses, Set<String> unresolved) {
     long deadline = runtime.nanoTime() + RESOLVE_TIMEOUT.toNanos();
     var found = new LinkedHashSet<Address>();
     var configured = new HashSet<Address>();
@@ -210,8 +216,12 @@ final class Rejoiner {
       if (found.size() >= maxAddresses || runtime.nanoTime() - deadline > 0) {
         break;
       }
-      var addresses = resolve(seed);
-      resolved += addresses.isEmpty() ? 0 : 1;
+      var addresses = unresolved.contains(seed) ? List.<Address>of() : resolve(seed);
+      if (addresses.isEmpty()) {
+        unresolved.add(seed);
+        continue;
+      }
+      resolved++;
       var missing = shuffled(addresses.stream().filter(this::isMissing).toList());
       found.addAll(missing);
       if (!FormerMember.isMarked(seed)) {

@@ -26,7 +26,9 @@ import java.util.concurrent.RejectedExecutionException;
  *
  * <p>Beyond that time, and after a failed join, it runs for as long as no seed leads to this
  * cluster. Since that may be for ever, it then reuses the last seeds and does not ask their source.
- * Only a node that has just started, and has had no seed from its source, asks it every 3 s.
+ * Only a node that has just started, and has had no seed from its source, asks it every 3 s. A name
+ * that does not resolve is then looked up every 3 s too, because a failed look-up costs queries for
+ * every search domain. A seed that starts waits 5 s before it takes jobs, so it is found in time.
  */
 final class SeedSearch {
 
@@ -70,6 +72,9 @@ final class SeedSearch {
    * member that has left still answers there.
    */
   private final Map<Address, Boolean> settled = new ConcurrentHashMap<>();
+
+  /** The seeds that have had no address since name servers were last asked for all seeds. */
+  private final Set<String> unresolved = ConcurrentHashMap.newKeySet();
 
   /** Whether a node that starts may be unable to find this cluster through the seeds. */
   private boolean hidden;
@@ -140,8 +145,11 @@ final class SeedSearch {
       return;
     }
     resolving = true;
-    boolean askSource =
-        !departures.isEmpty() || (++rounds % ROUNDS_PER_QUESTION == 0 && awaitsSource());
+    boolean mayAsk = !departures.isEmpty() || ++rounds % ROUNDS_PER_QUESTION == 0;
+    boolean askSource = !departures.isEmpty() || (mayAsk && awaitsSource());
+    if (mayAsk) {
+      unresolved.clear();
+    }
     try {
       runtime.execute(() -> round(askSource));
     } catch (RejectedExecutionException | OutOfMemoryError e) {
@@ -181,7 +189,7 @@ final class SeedSearch {
     try {
       seeds = askSource ? rejoiner.seeds() : rejoiner.lastSeeds();
       seeds.removeIf(FormerMember::isMarked);
-      missing = rejoiner.findMissing(seeds, ADDRESSES_PER_ROUND);
+      missing = rejoiner.findMissing(seeds, ADDRESSES_PER_ROUND, unresolved);
     } finally {
       endResolving();
     }

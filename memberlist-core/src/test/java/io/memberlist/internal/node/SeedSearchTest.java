@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How soon a missing seed is found, and what the search costs the seeds and their provider. */
 class SeedSearchTest {
@@ -47,6 +49,34 @@ class SeedSearchTest {
 
     var seed = start(1);
     cluster.runSeconds(2);
+
+    assertThat(seed.members()).containsExactly("n1", "n2");
+  }
+
+  @Test
+  void aNameThatDoesNotResolveIsLookedUpEveryThreeSecondsAndDelaysNoOtherSeed() {
+    var node = start(2);
+    node.join(List.of("first:7946", seed(3)));
+    cluster.runSeconds(10);
+    node.lookedUp.clear();
+    node.dialled.clear();
+
+    cluster.runSeconds(30);
+
+    assertThat(node.lookedUp).hasSize(10);
+    assertThat(node.streamsTo(3)).isEqualTo(30);
+  }
+
+  /** The seed would take the jobs 5 s after its start. */
+  @ParameterizedTest
+  @ValueSource(ints = {300, 301, 302})
+  void anOnlySeedWhoseNameResolvesLateIsFoundWithinThreeSeconds(int late) {
+    start(2).join(List.of("first:7946"));
+    cluster.runSeconds(late);
+
+    cluster.name("first", 1);
+    var seed = start(1);
+    cluster.runSeconds(3);
 
     assertThat(seed.members()).containsExactly("n1", "n2");
   }

@@ -8,6 +8,7 @@ import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.log.RateLimitedLog;
+import io.memberlist.internal.net.Resolver;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.transport.Address;
 import io.memberlist.transport.AdvertisedAddress;
@@ -16,8 +17,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,6 +55,7 @@ final class TestCluster {
   private final PriorityQueue<Event> events =
       new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
   private final Map<InetSocketAddress, Host> hosts = new HashMap<>();
+  private final Map<String, InetAddress> names = new HashMap<>();
   private final Random random = new Random(1);
   private long order;
   private long time;
@@ -81,6 +85,11 @@ final class TestCluster {
     hosts.put(Addresses.target(nodeAddress(from), "").socketAddress(), to);
   }
 
+  /** Lets a name resolve to a host from now on. */
+  void name(String name, int host) {
+    names.put(name, Addresses.target(nodeAddress(host), "").socketAddress().getAddress());
+  }
+
   void runSeconds(double seconds) {
     long end = time + (long) (seconds * 1e9);
     while (!events.isEmpty() && events.element().at <= end) {
@@ -103,6 +112,7 @@ final class TestCluster {
   final class Host extends TestRuntime implements RateLimitedLog.Sink {
     final List<String> logged = new ArrayList<>();
     final List<Address> dialled = new ArrayList<>();
+    final List<String> lookedUp = new ArrayList<>();
     final LocalNode node;
     Streams streams = Streams.SERVED;
     private final Logs logs = new Logs(this::nanoTime, area -> this);
@@ -121,8 +131,11 @@ final class TestCluster {
     }
 
     void join(int... seeds) {
-      var texts = Arrays.stream(seeds).mapToObj(TestCluster::seed).toList();
-      var unused = node.operations().join(texts, Duration.ofSeconds(10));
+      join(Arrays.stream(seeds).mapToObj(TestCluster::seed).toList());
+    }
+
+    void join(List<String> seeds) {
+      var unused = node.operations().join(seeds, Duration.ofSeconds(10));
       runSeconds(0.1);
     }
 
@@ -248,6 +261,25 @@ final class TestCluster {
                   : "HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(UTF_8));
         }
       }
+    }
+
+    @Override
+    public Resolver resolver() {
+      return new Resolver() {
+        @Override
+        public List<InetAddress> addresses(String host) throws UnknownHostException {
+          lookedUp.add(host);
+          if (!names.containsKey(host)) {
+            throw new UnknownHostException(host);
+          }
+          return List.of(names.get(host));
+        }
+
+        @Override
+        public List<InetSocketAddress> services(String name) throws UnknownHostException {
+          throw new UnknownHostException(name);
+        }
+      };
     }
 
     @Override
