@@ -91,6 +91,11 @@ public final class InstanceState
     return board.isSearching();
   }
 
+  /** Returns what the latest join attempt has found instead of a cluster to join. */
+  public JoinBoard.Finding finding() {
+    return board.finding();
+  }
+
   /**
    * Returns whether a node with seeds has joined or is the cluster's first member. Knowing another
    * member, as after a manual join, also counts unless an automatic join attempt is scheduled.

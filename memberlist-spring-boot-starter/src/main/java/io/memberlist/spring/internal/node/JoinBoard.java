@@ -17,9 +17,21 @@ import java.util.function.UnaryOperator;
  */
 public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeStart {
 
+  /** What a join attempt has found instead of a cluster to join. */
+  public enum Finding {
+    /** No attempt has ended, or the latest has succeeded. */
+    NONE,
+    /** This node is the cluster's first member. */
+    ALONE,
+    /** Too few seeds have answered. */
+    SEEDS_AWAY,
+    /** A seed has answered, but has another key or label, for example. */
+    TURNED_AWAY
+  }
+
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile JoinStatus status = JoinStatus.initial(List.of());
-  private volatile boolean alone;
+  private volatile Finding finding = Finding.NONE;
   private volatile Supplier<List<Problem>> problems = List::of;
   private volatile BooleanSupplier searching = () -> false;
   private volatile Runnable afterEachAttempt = () -> {};
@@ -72,12 +84,12 @@ public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeS
   void update(UnaryOperator<JoinStatus> change) {
     synchronized (this) {
       status = change.apply(status);
-      alone = false;
+      finding = Finding.NONE;
     }
     changed();
   }
 
-  /** Records that no retry follows. Unlike {@link #update}, this keeps {@link #isAlone}. */
+  /** Records that no retry follows. Unlike {@link #update}, this keeps the {@link #finding}. */
   void joinCancelled() {
     synchronized (this) {
       status = status.withoutRetry();
@@ -85,7 +97,7 @@ public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeS
     changed();
   }
 
-  /** Adds a listener for changes of {@link #status} and {@link #isAlone}. */
+  /** Adds a listener for changes of {@link #status} and {@link #finding}. */
   void onChange(Runnable listener) {
     listeners.add(listener);
   }
@@ -100,7 +112,7 @@ public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeS
    * Returns whether an attempt has joined the cluster, or found this node to be its first member.
    */
   public boolean isSettled() {
-    return status.joined() || alone;
+    return status.joined() || isAlone();
   }
 
   /** Sets the source of {@link #problems} for the current join. */
@@ -123,14 +135,18 @@ public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeS
     return searching.getAsBoolean();
   }
 
-  /** Records that the latest join attempt found this node to be the cluster's first member. */
-  void foundAlone() {
-    alone = true;
+  /** Records what the latest join attempt has found, until the next {@link #update}. */
+  void found(Finding latest) {
+    finding = latest;
     changed();
+  }
+
+  Finding finding() {
+    return finding;
   }
 
   /** Returns whether the latest join attempt found this node to be the cluster's first member. */
   public boolean isAlone() {
-    return alone;
+    return finding == Finding.ALONE;
   }
 }

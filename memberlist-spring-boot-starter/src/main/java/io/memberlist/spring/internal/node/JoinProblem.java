@@ -6,6 +6,7 @@ import io.memberlist.NoSeedReachableException;
 import io.memberlist.ProtocolMismatchException;
 import io.memberlist.SeedFailure;
 import io.memberlist.join.JoinFailure;
+import io.memberlist.spring.internal.node.JoinBoard.Finding;
 import io.memberlist.transport.Address;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -40,6 +41,23 @@ record JoinProblem(JoinFailure failure, int minSeeds) {
             .map(SeedFailure::address)
             .allMatch(
                 to -> to != null && to.getAddress().isLoopbackAddress() && to.getPort() == ownPort);
+  }
+
+  /**
+   * Returns what the attempt has found. A saved member that does not answer to its name has turned
+   * this node away, because that is also how it rejects a wrong key.
+   *
+   * @param knowsOthers whether the node has other members now
+   */
+  Finding finding(boolean knowsOthers) {
+    if (failure.alone()) {
+      return Finding.ALONE;
+    }
+    boolean turnedAway =
+        !failure.seedsMayBeStarting()
+            || (failure.result().others() > 0 && !knowsOthers)
+            || reasons().values().stream().anyMatch(why -> why.contains("no answer to this name"));
+    return turnedAway ? Finding.TURNED_AWAY : Finding.SEEDS_AWAY;
   }
 
   /** Returns why the attempt failed, for each seed. */

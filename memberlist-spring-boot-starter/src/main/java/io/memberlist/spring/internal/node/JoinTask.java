@@ -50,7 +50,7 @@ final class JoinTask implements JoinListener {
   private static final String CONSEQUENCE =
       "Until it has joined, this instance sees no other members. If it has @RunOnCoordinator jobs,"
           + " it will run them all itself, unless 'memberlist.coordinator.min-members' is above 1."
-          + " If it uses Ownership, it owns nothing";
+          + " If it uses Ownership, it will take all keys too, unless a seed turns it away or 'memberlist.ownership.min-members' is above 1";
 
   private final CountDownLatch attempted = new CountDownLatch(1);
   private final Memberlist memberlist;
@@ -253,9 +253,7 @@ final class JoinTask implements JoinListener {
     }
     board.update(status -> status.failed(now, reasons, pause == null ? null : now.plus(pause)));
     failingSince = failure.alone() ? null : Objects.requireNonNullElse(failingSince, now);
-    if (failure.alone()) {
-      board.foundAlone();
-    }
+    board.found(problem.finding(memberlist.numMembers() > 1));
     attemptEnded();
     boolean repeated = previous != null && reasons.equals(previous.reasons());
     if (failure.alone() && repeated) {

@@ -6,9 +6,15 @@ import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.NodeWatcher;
 import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.spring.event.MemberlistFailedEvent;
+import io.memberlist.spring.internal.Durations;
 import io.memberlist.spring.internal.OwnListener;
 import io.memberlist.spring.internal.node.InstanceState;
+import io.memberlist.spring.internal.node.JoinBoard.Finding;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.ContextClosedEvent;
@@ -17,8 +23,16 @@ import org.springframework.context.event.SmartApplicationListener;
 /**
  * Lets the instance own keys while it has joined, is ready and is not shutting down. Keys are given
  * up on the thread that reports the change, and taken on the node's clock.
+ *
+ * <p>An instance whose seeds stay away for the join-wait counts as joined, because it may be the
+ * only one left. One that a seed turns away does not, because that seed's cluster has the keys.
  */
 final class Readiness implements SmartApplicationListener, OwnListener, NodeWatcher {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.join");
+
+  private static final String JOIN_WAIT = "memberlist.coordinator.join-wait";
+
   /**
    * How long a new member does not count as a join. The attempt that found it may be about to fail,
    * for example because too few seeds have answered.
@@ -31,6 +45,7 @@ final class Readiness implements SmartApplicationListener, OwnListener, NodeWatc
   private final ApplicationContext context;
   private final Channel timers;
   private final boolean hasSeeds;
+  private final Duration joinWait;
 
   /**
    * Whether the instance may own keys although it is not ready yet. True for an instance that
@@ -41,6 +56,9 @@ final class Readiness implements SmartApplicationListener, OwnListener, NodeWatc
   private boolean closing;
   private boolean joined;
   private boolean declared;
+
+  /** When the node started, or its seeds stopped turning it away. Null while they do. */
+  private @Nullable Long waitingSinceNanos;
 
   Readiness(
       Memberlist node,
@@ -55,6 +73,10 @@ final class Readiness implements SmartApplicationListener, OwnListener, NodeWatc
     this.hasSeeds = hasSeeds;
     this.context = context;
     early = alone;
+    joinWait =
+        Binder.get(context.getEnvironment())
+            .bind(JOIN_WAIT, Duration.class)
+            .orElseGet(() -> Duration.ofMinutes(1));
     timers = node.channel("memberlist.ownership.readiness", ChannelHandler.NONE);
   }
 
@@ -103,6 +125,7 @@ final class Readiness implements SmartApplicationListener, OwnListener, NodeWatc
   public synchronized void started() {
     joined = false;
     declared = false;
+    waitingSinceNanos = null;
     check();
   }
 
@@ -114,8 +137,30 @@ final class Readiness implements SmartApplicationListener, OwnListener, NodeWatc
   }
 
   private synchronized void check() {
-    joined = joined || !hasSeeds || state.hasJoined(node);
+    joined = joined || !hasSeeds || state.hasJoined(node) || hasWaitedInVain();
     declare(joined && isWilling());
+  }
+
+  /** A refusal restarts the wait, so a seed that restarts does not hand its keys to an outsider. */
+  private boolean hasWaitedInVain() {
+    var finding = state.finding();
+    if (finding == Finding.TURNED_AWAY) {
+      waitingSinceNanos = null;
+      return false;
+    }
+    if (waitingSinceNanos == null) {
+      waitingSinceNanos = timers.nanoTime();
+      timers.schedule(joinWait, this::check);
+    }
+    var waited = Duration.ofNanos(timers.nanoTime() - waitingSinceNanos);
+    if (finding != Finding.SEEDS_AWAY || waited.compareTo(joinWait) < 0) {
+      return false;
+    }
+    log.warn(
+        "This instance could not join its seeds within {} ({}), and now takes keys without them",
+        Durations.format(joinWait),
+        JOIN_WAIT);
+    return true;
   }
 
   /** Returns whether the instance is ready to own keys, ignoring whether it has joined. */
