@@ -1,16 +1,19 @@
 package io.memberlist.spring.internal.node;
 
 import io.memberlist.Config;
+import io.memberlist.Keyring;
 import io.memberlist.Memberlist;
 import io.memberlist.MemberlistException;
 import io.memberlist.TransportBindException;
 import io.memberlist.internal.net.CurrentSeeds;
 import io.memberlist.internal.net.IpAddress;
 import io.memberlist.internal.net.Seed;
+import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.TestMode;
 import io.memberlist.spring.internal.config.ApplicationBeans;
+import io.memberlist.spring.internal.config.KeyringFile;
 import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.transport.Transport;
 import io.memberlist.transport.TransportFactory;
@@ -26,6 +29,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
+import org.springframework.util.StringUtils;
 
 /**
  * Keeps an unprotected node on its machine, or fails the start. A node is unprotected if it accepts
@@ -36,6 +40,8 @@ import org.springframework.context.Lifecycle;
  *       loopback address.
  *   <li>The start fails if an unprotected node listens beyond loopback, or if the seeds of a
  *       confined node may be on other machines.
+ *   <li>The start also fails if a node listens beyond loopback while a configured key is unused,
+ *       even on a trusted network.
  *   <li>A {@link RemoteMemberAlarm} reports that a loopback seed has led to other machines.
  * </ol>
  *
@@ -103,12 +109,43 @@ final class Exposure
   /** Checks the nodes and not the properties, because any bean may supply an address or a key. */
   @Override
   public void afterSingletonsInstantiated() {
-    for (var node : context.getBeansOfType(Memberlist.class, false, true).values()) {
-      // isMock misses a mock whose config() is stubbed, but its status() is null.
-      if (!MockedNodes.isMock(node) && node.status() != null) {
-        check(node.config());
-      }
+    var configs =
+        context.getBeansOfType(Memberlist.class, false, true).values().stream()
+            // isMock misses a mock whose config() is stubbed, but its status() is null.
+            .filter(node -> !MockedNodes.isMock(node) && node.status() != null)
+            .map(Memberlist::config)
+            .toList();
+    configs.forEach(this::check);
+    // Of several nodes, one may have the key while another talks to members that have none.
+    if (configs.stream().noneMatch(Exposure::hasKey)
+        && !configs.stream().map(Config::bindAddr).allMatch(Exposure::isLoopback)
+        && !TestMode.isOn(context.getEnvironment())) {
+      sourceOfKey()
+          .ifPresent(source -> {
+            var own = new ApplicationBeans(context.getBeanFactory()).describeNodesAndConfigs();
+            throw UnprotectedNodeException.ignoredKey(source, own);
+          });
     }
+  }
+
+  /** Returns where the application has configured a key, if it has. */
+  private Optional<String> sourceOfKey() {
+    if (StringUtils.hasText(properties.getSecretKey())) {
+      return Optional.of("'memberlist.secret-key'");
+    }
+    if (properties.getEncryption().getKeys().stream().anyMatch(StringUtils::hasText)) {
+      return Optional.of("'memberlist.encryption.keys'");
+    }
+    if (properties.getEncryption().getKeyringFile() != null) {
+      return Optional.of("'" + KeyringFile.PROPERTY + "'");
+    }
+    if (context.getBeanProvider(Keyring.class).stream().anyMatch(ring -> ring.size() > 0)) {
+      return Optional.of("a Keyring bean");
+    }
+    return context.getBeanProvider(MemberlistConnectionDetails.class).stream()
+        .filter(details -> details.getKeys().stream().anyMatch(StringUtils::hasText))
+        .findAny()
+        .map(_ -> "a MemberlistConnectionDetails bean");
   }
 
   private void check(Config config) {

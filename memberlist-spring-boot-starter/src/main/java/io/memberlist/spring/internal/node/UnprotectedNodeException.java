@@ -43,6 +43,20 @@ public final class UnprotectedNodeException extends RuntimeException {
             .formatted(TRUST, further));
   }
 
+  /**
+   * Describes a node on a trusted network that the configured key does not reach.
+   *
+   * @param ownBeans the application's own node and {@code Config} beans, or empty
+   */
+  static UnprotectedNodeException ignoredKey(String source, String ownBeans) {
+    return new UnprotectedNodeException(
+        "The memberlist node would not encrypt, although there is a key in %s: your %s leaves it out."
+            .formatted(source, ownBeans.isEmpty() ? "MemberlistConfigCustomizer" : ownBeans),
+        "Remove the unused key, which changes nothing for instances that are running. They cannot"
+            + " talk to an instance that encrypts, so to use the key, follow \"Switch encryption on"
+            + " in a running cluster\" in the manual.");
+  }
+
   /** Describes a node that has a key, but does not insist on it. */
   static UnprotectedNodeException unverified(String reach) {
     return new UnprotectedNodeException(

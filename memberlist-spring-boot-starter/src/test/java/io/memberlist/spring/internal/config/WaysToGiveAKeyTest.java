@@ -44,6 +44,7 @@ class WaysToGiveAKeyTest {
 
   private static final String KEY = "q7Zk3VxW9bLm+T2r/Hs8YdNc5JfGa1Ue4PoXi6RwB0E=";
   private static final String UNPADDED_KEY = KEY.substring(0, 32);
+  private static final String TRUSTED = "memberlist.trusted-network: true\n";
 
   enum Outcome {
     ENCRYPTS,
@@ -74,6 +75,20 @@ class WaysToGiveAKeyTest {
     @Bean
     Memberlist node() {
       return Memberlist.of(Config.lan().name("own").build());
+    }
+  }
+
+  static class SecondNodeWithKey {
+    @Bean
+    Memberlist second() {
+      return Memberlist.of(Config.lan().name("second").secretKey(Keyring.parseKey(KEY)).build());
+    }
+  }
+
+  static class ConfigBeanOnLoopback {
+    @Bean
+    Config config() {
+      return Config.lan().name("own").bindAddr("127.0.0.1").build();
     }
   }
 
@@ -203,6 +218,44 @@ class WaysToGiveAKeyTest {
   @MethodSource
   void withBeans(Outcome expected, String setting, List<Class<?>> beans) throws Exception {
     assertThat(start(setting, beans)).isEqualTo(expected);
+  }
+
+  static Stream<Arguments> aTrustedNetworkDoesNotExcuseAnUnusedKey() {
+    var key = "memberlist.secret-key: <key>";
+    return Stream.of(
+        arguments(key, List.of(ConfigBean.class), "'memberlist.secret-key': your Config bean"),
+        arguments(key, List.of(NodeBean.class), "your Memberlist bean 'node'"),
+        arguments(key, List.of(Customizer.class), "your MemberlistConfigCustomizer"),
+        arguments("memberlist.encryption.keys: [<key>]", List.of(ConfigBean.class), ".keys'"),
+        arguments("memberlist.encryption.keyring-file: <file>", List.of(NodeBean.class), "-file'"),
+        arguments("", List.of(ConfigBean.class, KeyringBean.class), "a Keyring bean"),
+        arguments("", List.of(ConfigBean.class, Details.class), "ConnectionDetails bean"));
+  }
+
+  @ParameterizedTest
+  @MethodSource
+  void aTrustedNetworkDoesNotExcuseAnUnusedKey(String setting, List<Class<?>> beans, String words)
+      throws Exception {
+    assertThat(start(TRUSTED + setting, beans)).isEqualTo(Outcome.REFUSES);
+    assertThat(output).contains(words, "Remove the unused key");
+  }
+
+  static Stream<Arguments> aNodeWithoutAKeyStillStarts() {
+    var key = "memberlist.secret-key: <key>\n";
+    return Stream.of(
+        arguments(TRUSTED, List.of(ConfigBean.class)),
+        arguments(TRUSTED + "memberlist.secret-key: ${UNSET:}", List.of(ConfigBean.class)),
+        arguments(TRUSTED + key + "memberlist.test.enabled: true", List.of(ConfigBean.class)),
+        arguments(TRUSTED + key, List.of(NodeBean.class, SecondNodeWithKey.class)),
+        arguments(key, List.of(ConfigBeanOnLoopback.class)));
+  }
+
+  @ParameterizedTest
+  @MethodSource
+  void aNodeWithoutAKeyStillStarts(String setting, List<Class<?>> beans) throws Exception {
+    try (var context = application(setting).sources(beans.toArray(Class<?>[]::new)).run()) {
+      assertThat(context.isActive()).isTrue();
+    }
   }
 
   private Outcome start(String setting, List<Class<?>> beans) throws Exception {
