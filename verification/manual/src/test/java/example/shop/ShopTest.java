@@ -20,7 +20,11 @@ import org.springframework.test.context.TestPropertySource;
 
 /** The tests that {@code docs/testing.md} shows. */
 @Tag("long")
-@TestPropertySource(properties = "memberlist.cache-eviction.enabled=true")
+@TestPropertySource(
+    properties = {
+      "memberlist.cache-eviction.enabled=true",
+      "memberlist.cache-eviction.caches=prices"
+    })
 @SpringBootTest
 @AutoConfigureMemberlist(peers = 0)
 class ShopTest {

@@ -4,12 +4,13 @@ import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.internal.ConditionalOnNotInherited;
 import io.memberlist.spring.internal.ConditionalOnSwitch;
+import io.memberlist.spring.internal.InvalidMemberlistPropertyException;
+import io.memberlist.spring.internal.PropertyViolations;
 import io.memberlist.spring.internal.events.MemberlistClusterEventsAutoConfiguration;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.LinkedHashSet;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -26,6 +27,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.InfrastructureProxy;
 import org.springframework.core.env.Environment;
@@ -33,13 +35,14 @@ import org.springframework.core.env.Environment;
 /** Auto-configuration for cluster-wide cache eviction. */
 @AutoConfiguration(after = MemberlistClusterEventsAutoConfiguration.class)
 @ConditionalOnBean(MemberlistAutoConfiguration.class)
+@Lazy(false) // The constructor may have to fail the start.
 public final class MemberlistCacheEvictionAutoConfiguration {
 
   MemberlistCacheEvictionAutoConfiguration(Environment environment) {
-    warnOfListWithoutSwitch(environment);
+    refuseListWithoutSwitch(environment);
   }
 
-  private static void warnOfListWithoutSwitch(Environment environment) {
+  private static void refuseListWithoutSwitch(Environment environment) {
     var binder = Binder.get(environment);
     var caches = binder.bind("memberlist.cache-eviction.caches", Bindable.listOf(String.class));
     if (caches.isBound()
@@ -48,11 +51,15 @@ public final class MemberlistCacheEvictionAutoConfiguration {
             .bind("memberlist.cache-eviction.enabled", String.class)
             .orElseGet(() -> "")
             .isBlank()) {
-      LoggerFactory.getLogger("io.memberlist.spring.cluster")
-          .warn(
-              "memberlist.cache-eviction.caches is {}, but no eviction is shared: set"
-                  + " memberlist.cache-eviction.enabled=true, or to false to silence this",
-              caches.get());
+      throw new InvalidMemberlistPropertyException(
+          new PropertyViolations("memberlist.cache-eviction.")
+              .refuse(
+                  "caches",
+                  caches.get(),
+                  "would go stale, because eviction is off by default. Set"
+                      + " 'memberlist.cache-eviction.enabled' to true, or to false if they are"
+                      + " not meant to be shared here")
+              .all());
     }
   }
 

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -506,14 +507,27 @@ class WhichCachesTest {
     }
   }
 
-  @Test
-  void aListWithoutTheSwitchIsWarnedOf(CapturedOutput output) {
-    var listed = runner.withPropertyValues("memberlist.cache-eviction.caches[0]=prices");
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aListWithoutTheSwitchIsRefused(boolean lazy) {
+    var listed =
+        runner
+            .withPropertyValues("memberlist.cache-eviction.caches[0]=prices")
+            .withInitializer(context -> {
+              if (lazy) {
+                context.addBeanFactoryPostProcessor(
+                    new LazyInitializationBeanFactoryPostProcessor());
+              }
+            });
 
-    listed
-        .withPropertyValues("memberlist.cache-eviction.enabled=false")
-        .run(context -> assertThat(output).doesNotContain("no eviction is shared"));
-    listed.run(context -> assertThat(output).contains("no eviction is shared"));
+    listed.run(context ->
+        assertThat(context)
+            .getFailure()
+            .rootCause()
+            .hasMessageContainingAll("[prices]", "'memberlist.cache-eviction.enabled' to true"));
+    for (var off : List.of("memberlist.cache-eviction.enabled=false", "memberlist.enabled=false")) {
+      listed.withPropertyValues(off).run(context -> assertThat(context).hasNotFailed());
+    }
   }
 
   @Test
