@@ -37,8 +37,7 @@ public final class PropertyAdvice {
   private static final Pattern FIRST_ENTRY = Pattern.compile("\\[0]|_0_?$");
 
   /** Matches placeholders in Spring's and in Kubernetes' syntax. */
-  private static final Pattern PLACEHOLDER =
-      Pattern.compile("\\$(?:\\{([^:{}]+)}|\\(([\\w.-]+)\\))");
+  static final Pattern PLACEHOLDER = Pattern.compile("\\$(?:\\{([^:{}]+)}|\\(([\\w.-]+)\\))");
 
   private static final Pattern WRONG_PREFIX =
       Pattern.compile("spring\\.(cloud\\.)?(?=memberlist\\.)");
@@ -120,7 +119,7 @@ public final class PropertyAdvice {
       return;
     }
     if (!KEY_PROPERTIES.contains(property)) {
-      checkPlaceholder(source, name);
+      checkPlaceholder(source, name, property);
     }
     if (known.isDuration(property)) {
       checkDuration(source, name, property);
@@ -148,7 +147,10 @@ public final class PropertyAdvice {
       suggestions = List.of(name + ".enabled");
     }
     // Don't warn about another program's variable, an empty section or another library's property.
-    if (environmentVariable && suggestions.isEmpty() && !looksLikeKey(source, name)
+    if (environmentVariable
+            && suggestions.isEmpty()
+            && !KeyLookalikes.isName(name)
+            && !looksLikeKey(source, name)
         || group && List.of("", "{}", "[]", "null").contains(value(source, name)) // YAML section
         || KnownProperties.ofAll().find(name, environmentVariable) != null) {
       return;
@@ -179,13 +181,13 @@ public final class PropertyAdvice {
   }
 
   /**
-   * Returns whether the property's name or value suggests a key. A value counts only with base64
-   * padding, or too many ordinary words would match.
+   * Returns whether the value is a key, or has slipped into the name. Unless the name suggests a
+   * key too, a value counts only with base64 padding, or too many ordinary words would match.
    */
   private boolean looksLikeKey(PropertySource<?> source, String name) {
-    return KeyLookalikes.isName(KeyLookalikes.beforeValue(name))
-        || KeyLookalikes.hasKeyInName(name)
-        || KeyLookalikes.keysIn(value(source, name)).stream().anyMatch(key -> key.endsWith("="));
+    return KeyLookalikes.hasKeyInName(name)
+        || KeyLookalikes.keysIn(value(source, name)).stream()
+            .anyMatch(key -> key.endsWith("=") || KeyLookalikes.isName(name));
   }
 
   private static void checkSpaceBeforeKey(PropertySource<?> source, String name) {
@@ -208,17 +210,15 @@ public final class PropertyAdvice {
     }
   }
 
-  /**
-   * Warns of an unresolved placeholder. Spring keeps it as literal text, so in {@code
-   * memberlist.name} it would give every instance the same name.
-   */
-  private void checkPlaceholder(PropertySource<?> source, String name) {
+  /** Warns of an unresolved placeholder, which Spring keeps as literal text. */
+  private void checkPlaceholder(PropertySource<?> source, String name, String property) {
     var unresolved = PLACEHOLDER.matcher(value(source, name));
     if (unresolved.find() && loggedOnce.add(name)) {
       log.warn(
-          "{} contains the unresolved placeholder {}; is {} defined and exported? (set in {})",
+          "{} contains the unresolved placeholder {}{}; is {} defined and exported? (set in {})",
           name,
           unresolved.group(),
+          property.equals("memberlist.name") ? ", so the default name is used" : "",
           unresolved.group(1) != null ? unresolved.group(1) : unresolved.group(2),
           origin(source, name));
     }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
@@ -28,6 +29,20 @@ public class PropertiesTest {
       new ApplicationContextRunner()
           .withConfiguration(AutoConfigurations.of(MemberlistAutoConfiguration.class))
           .withPropertyValues("memberlist.auto-startup=false");
+
+  /** The label stays, because old and new instances with different labels would not meet. */
+  @ParameterizedTest
+  @ValueSource(strings = {"${NO_SUCH_VARIABLE}", "orders-${NO_SUCH_VARIABLE}", "$(POD_NAME)"})
+  void anUnresolvedPlaceholderGivesTheDefaultNameButALiteralLabel(String text) {
+    runner
+        .withPropertyValues("memberlist.name=" + text, "memberlist.label=" + text)
+        .run(context -> {
+          var config = context.getBean(Config.class);
+          assertThat(config.name()).isEqualTo(NodeNames.defaultName(config.bindPort()));
+          assertThat(Config.keepsName(config)).isFalse();
+          assertThat(config.label()).isEqualTo(text);
+        });
+  }
 
   /** A value for every setting, none of them a default: as property, and as the core prints it. */
   private static Map<String, String[]> samples() {

@@ -80,9 +80,8 @@ class PropertyAdviceTest {
 
   @ParameterizedTest
   @CsvSource({
-    "memberlist.encryption.secret-key, x, memberlist.secret-key",
-    "memberlist.key, x, memberlist.encryption.keys",
-    "memberlist.encryption.enabled, true, memberlist.secret-key",
+    "memberlist.encryption.secret-key, MDEyMzQ1Njc4OWFiY2RlZg==, memberlist.secret-key",
+    "memberlist.key, MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3, memberlist.encryption.keys",
     "memberlist.encryption, MDEyMzQ1Njc4OWFiY2RlZg==, memberlist.secret-key",
     "memberlist.token, MDEyMzQ1Njc4OWFiY2RlZg==, memberlist.secret-key",
     "MEMBERLIST_TOKEN, MDEyMzQ1Njc4OWFiY2RlZg==, memberlist.secret-key"
@@ -117,7 +116,26 @@ class PropertyAdviceTest {
     assertThat(said(output))
         .singleElement()
         .asString()
-        .startsWith("Unknown property " + shown + ", set in application.yml, looks like a key");
+        .startsWith("Unknown property " + shown + ", set in application.yml");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "memberlist.advice.encryption, false",
+    "MEMBERLIST_ADVICE_ENCRYPTION, false",
+    "memberlist.encryption.enabled, true",
+    "MEMBERLIST_SECRET_KEY_FILE, gossip.key",
+    "MEMBERLIST_GOSSIP_PASSWORD, hunter2"
+  })
+  void aValueThatIsNoKeyIsOnlyAnUnknownProperty(String name, String value, CapturedOutput output) {
+    Map<String, Object> setting = Map.of(name, value);
+    advise(name.contains(".") ? setting : Map.of(), name.contains(".") ? Map.of() : setting);
+
+    assertThat(said(output))
+        .singleElement()
+        .asString()
+        .startsWith("Unknown property " + name)
+        .doesNotContain("looks like a key", "not encrypted", value);
   }
 
   @Test
@@ -224,7 +242,7 @@ class PropertyAdviceTest {
 
     assertThat(said(output))
         .containsExactly(
-            "memberlist.name contains the unresolved placeholder ${NO_SUCH_VARIABLE}; is"
+            "memberlist.name contains the unresolved placeholder ${NO_SUCH_VARIABLE}, so the default name is used; is"
                 + " NO_SUCH_VARIABLE defined and exported? (set in application.yml)");
   }
 
@@ -235,7 +253,7 @@ class PropertyAdviceTest {
 
     assertThat(said(output))
         .containsExactly(
-            "MEMBERLIST_NAME contains the unresolved placeholder $(POD_NAME); is POD_NAME defined"
+            "MEMBERLIST_NAME contains the unresolved placeholder $(POD_NAME), so the default name is used; is POD_NAME defined"
                 + " and exported? (set in variables)");
   }
 
