@@ -3,7 +3,9 @@ package io.memberlist.spring.internal.overview;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.memberlist.Delegate;
 import io.memberlist.Problem;
+import io.memberlist.Tags;
 import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
@@ -72,11 +74,19 @@ class OverviewTest {
     }
   }
 
+  private static final class Shop implements Delegate {
+    @Override
+    public byte[] nodeMeta(int limit) {
+      return Tags.encode(Map.of("boot.app", "shop"));
+    }
+  }
+
   private void start(int nodes) {
     cluster =
         VirtualCluster.of(63)
             .nodes(nodes)
-            .configure((name, config) -> config.rejoin(rejoin -> rejoin.withEnabled(true)))
+            .configure((name, config) ->
+                config.rejoin(rejoin -> rejoin.withEnabled(true)).delegate(new Shop()))
             .joined();
   }
 
