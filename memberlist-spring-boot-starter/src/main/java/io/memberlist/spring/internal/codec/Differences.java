@@ -226,11 +226,18 @@ final class Differences {
             ? value != null || !json.containsKey(property.name())
             : slot.mask() == Mask.SERIALIZER
                 && value != null
-                && !FormattedValues.include(value.getClass())
+                && !holdsFormatted(slot.ofCopy(copy))
                 && view.dataOf(view.show(copy)) instanceof Map<?, ?> again
                 && shows.equals(again.get(property.name()));
     hidden += masked ? 1 : 0;
     return masked;
+  }
+
+  private static boolean holdsFormatted(@Nullable Object value) {
+    var elements = value == null ? null : elementsOf(value);
+    return elements != null
+        ? elements.stream().anyMatch(Differences::holdsFormatted)
+        : value != null && FormattedValues.include(value.getClass());
   }
 
   /**

@@ -53,16 +53,17 @@ public final class PayloadWriter {
     this.type = type;
     this.codec = codec;
     var found = first(JsonClusterEventCodec.class, all);
-    var records = first(RecordClusterEventCodec.class, all);
     json = found;
     reader = new PayloadReader(type, found == null ? List.of(codec) : List.of(codec, found));
     plainness = SingletonSupplier.of(() -> Plainness.of(type, found == null ? null : found.view()));
-    others =
-        SingletonSupplier.of(() ->
-            (found != null
-                    ? found.others()
-                    : records != null ? records.others() : List.<JsonView>of())
-                .stream().filter(each -> Plainness.of(type, each) == Plainness.UNKNOWN).toList());
+    others = SingletonSupplier.of(() -> othersOf(type, all));
+  }
+
+  private static List<JsonView> othersOf(ResolvableType type, List<ClusterEventCodec> codecs) {
+    var json = first(JsonClusterEventCodec.class, codecs);
+    var records = first(RecordClusterEventCodec.class, codecs);
+    List<JsonView> all = json != null ? json.others() : records != null ? records.others() : List.of();
+    return all.stream().filter(each -> Plainness.of(type, each) == Plainness.UNKNOWN).toList();
   }
 
   private static <T> @Nullable T first(Class<T> kind, List<ClusterEventCodec> codecs) {
@@ -111,9 +112,14 @@ public final class PayloadWriter {
       for (var each : others.obtain()) {
         visible = hide(new ShownValue(each, visible, typeOf(visible), maxBytes));
       }
-      return plainness.obtain() == Plainness.PLAIN
-          ? writeAsItIs(visible, maxBytes)
-          : writeChecked(visible, maxBytes);
+      if (plainness.obtain() == Plainness.PLAIN) {
+        try {
+          return writeAsItIs(visible, maxBytes);
+        } catch (JsonFailure _) {
+          // Another form may do, for example if Jackson 2 lacks its module for times.
+        }
+      }
+      return writeChecked(visible, maxBytes);
     } catch (TooLargeException e) {
       throw e;
     } catch (Exception | StackOverflowError e) {

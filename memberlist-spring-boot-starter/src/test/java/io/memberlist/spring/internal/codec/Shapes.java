@@ -154,6 +154,8 @@ final class Shapes {
 
   record Rounded(@JsonSerialize(using = TwoDigits.class) BigDecimal rate) {}
 
+  record AllRounded(@JsonSerialize(contentUsing = TwoDigits.class) List<BigDecimal> rates) {}
+
   record Shortened(@JsonFormat(pattern = "yyyy-MM-dd HH:mm:ss") Date at) {}
 
   record Stamped(Timestamp at) {}
