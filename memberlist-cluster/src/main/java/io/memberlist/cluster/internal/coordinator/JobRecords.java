@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -158,6 +159,22 @@ final class JobRecords {
     }
     var run = entry.asOf(channel.nanoTime());
     return period.nanos() - run.ageNanos() - (period.isRate() ? run.durationNanos() : 0);
+  }
+
+  /**
+   * Returns the job's latest run if it began on this instance less than {@code nanos} ago. The age
+   * of a run elsewhere lacks the time for which its report was under way.
+   */
+  synchronized Optional<Job.Run> begunHereWithin(String job, long nanos) {
+    var entry = entries.get(job);
+    var heard = elsewhere.get(job);
+    if (entry == null || (heard != null && heard.outcome.equals(entry.outcome))) {
+      return Optional.empty();
+    }
+    var run = entry.asOf(channel.nanoTime());
+    return run.ageNanos() + run.durationNanos() < nanos
+        ? Optional.of(runOf(run))
+        : Optional.empty();
   }
 
   /** Returns the schedule that the job had at its last run, or null if it had none. */

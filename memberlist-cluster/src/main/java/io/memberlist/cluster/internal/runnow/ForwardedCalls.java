@@ -10,12 +10,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the direct calls of a job to the instance that runs it, as runs on demand, once that
- * instance is known and the job is idle. Calls that wait together become one run. Thread-safe.
+ * instance is known and the job is idle. Calls that wait together become one request, and any run
+ * that has begun since the latest of them answers it. Thread-safe.
  */
 final class ForwardedCalls {
 
@@ -28,6 +29,9 @@ final class ForwardedCalls {
     /** Whether there is a call that no request has been sent for. */
     boolean waiting;
 
+    /** When the latest call was made. */
+    long calledAt;
+
     boolean sent;
     @Nullable Long waitingSince;
 
@@ -39,15 +43,17 @@ final class ForwardedCalls {
 
   private final Channel channel;
   private final Election election;
-  private final Function<String, CompletableFuture<Job.Run>> runNow;
+  private final BiFunction<String, Long, CompletableFuture<Job.Run>> request;
   private final Map<String, Calls> jobs = new LinkedHashMap<>();
   private boolean stopped;
 
   ForwardedCalls(
-      Channel channel, Election election, Function<String, CompletableFuture<Job.Run>> runNow) {
+      Channel channel,
+      Election election,
+      BiFunction<String, Long, CompletableFuture<Job.Run>> request) {
     this.channel = channel;
     this.election = election;
-    this.runNow = runNow;
+    this.request = request;
   }
 
   synchronized void add(String job, Runnable unscheduled) {
@@ -56,6 +62,7 @@ final class ForwardedCalls {
       return;
     }
     var calls = jobs.computeIfAbsent(job, name -> new Calls(name, unscheduled));
+    calls.calledAt = channel.nanoTime();
     if (!calls.waiting) {
       calls.waiting = true;
       channel.execute(() -> attempt(calls));
@@ -78,7 +85,7 @@ final class ForwardedCalls {
     var job = election.job(calls.job).job();
     if (election.isUnscheduled(calls.job)) {
       jobs.remove(calls.job);
-      calls.unscheduled.run();
+      runOnCaller(calls);
     } else if (now - since > election.maxLatenessNanos()) {
       jobs.remove(calls.job);
       election.skipCall(calls.job, "no instance took the job in time");
@@ -88,9 +95,17 @@ final class ForwardedCalls {
       calls.waiting = false;
       calls.sent = true;
       var unused =
-          runNow
-              .apply(calls.job)
+          request
+              .apply(calls.job, calls.calledAt)
               .whenComplete((run, failure) -> channel.execute(() -> answered(calls, failure)));
+    }
+  }
+
+  private void runOnCaller(Calls calls) {
+    try {
+      calls.unscheduled.run();
+    } catch (RuntimeException e) {
+      election.skipCall(calls.job, "it could not be started: " + e);
     }
   }
 

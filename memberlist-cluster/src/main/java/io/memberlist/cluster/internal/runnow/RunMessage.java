@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param text the job's name in {@code REQUEST}, the class of the exception or empty in {@code
  *     ENDED}, and the name of a {@link Reason} in {@code REFUSED}
  * @param started in {@code ENDED}, when the run began, in milliseconds since 1970
+ * @param durationNanos in {@code ENDED}, how long the run took; in {@code REQUEST}, the age of a
+ *     direct call, or 0 if the request needs a run of its own
  */
 record RunMessage(byte type, long id, String text, long started, long durationNanos) {
 

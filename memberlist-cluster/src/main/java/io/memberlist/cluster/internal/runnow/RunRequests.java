@@ -56,19 +56,27 @@ public final class RunRequests implements ChannelHandler, NodeWatcher, FailureWa
    */
   private static final Duration LAST_MESSAGES = Duration.ofSeconds(1);
 
+  /** Two hosts' clocks are taken to run apart by at most one part in this many. */
+  private static final int DRIFT_DIVISOR = 400;
+
   /**
    * A pending local call of {@code runNow}. Its {@code instance} is null until the request has been
    * sent to another instance.
    */
   private static final class Call {
     final String job;
+
+    /** When a direct call was made. It is null for {@code runNow}, which needs a run of its own. */
+    final @Nullable Long calledAt;
+
     final CompletableFuture<Job.Run> result = new CompletableFuture<>();
     @Nullable String instance;
     long id;
     long heardAt;
 
-    Call(String job) {
+    Call(String job, @Nullable Long calledAt) {
       this.job = job;
+      this.calledAt = calledAt;
     }
   }
 
@@ -89,7 +97,7 @@ public final class RunRequests implements ChannelHandler, NodeWatcher, FailureWa
     this.channel = channel;
     this.election = election;
     this.jobs = jobs;
-    this.forwarded = new ForwardedCalls(channel, election, this::runNow);
+    this.forwarded = new ForwardedCalls(channel, election, this::request);
   }
 
   /**
@@ -114,7 +122,11 @@ public final class RunRequests implements ChannelHandler, NodeWatcher, FailureWa
 
   /** Runs a job once. The future's dependent stages must not block. */
   public CompletableFuture<Job.Run> runNow(String job) {
-    var call = new Call(job);
+    return request(job, null);
+  }
+
+  private CompletableFuture<Job.Run> request(String job, @Nullable Long calledAt) {
+    var call = new Call(job, calledAt);
     calls.add(call);
     var unused = call.result.whenComplete((run, failure) -> calls.remove(call));
     channel.execute(() -> search(call, channel.nanoTime()));
@@ -125,8 +137,8 @@ public final class RunRequests implements ChannelHandler, NodeWatcher, FailureWa
   }
 
   /**
-   * Has a job run once more, as soon as an instance has it and it is idle. A call that cannot be
-   * delivered is logged and counted as skipped.
+   * Has a run of the job begin after this call, as soon as an instance has the job and it is idle.
+   * A call that cannot be delivered is logged and counted as skipped.
    *
    * @param unscheduled runs instead if no instance schedules the job; it must not block
    */
@@ -172,9 +184,10 @@ public final class RunRequests implements ChannelHandler, NodeWatcher, FailureWa
 
   /** Asks the given instance to run the job. The local instance is called directly. */
   private void send(Call call, String instance) {
+    long ageNanos = call.calledAt == null ? 0 : channel.nanoTime() - call.calledAt;
     if (instance.equals(node.config().name())) {
       var unused =
-          runHere(call.job)
+          runHere(call.job, ageNanos)
               .whenComplete((run, failure) -> {
                 if (failure == null) {
                   call.result.complete(run);
@@ -187,12 +200,25 @@ public final class RunRequests implements ChannelHandler, NodeWatcher, FailureWa
     call.instance = instance;
     call.id = channel.random().nextLong();
     call.heardAt = channel.nanoTime();
-    tell(instance, new RunMessage(RunMessage.REQUEST, call.id, call.job));
+    tell(instance, new RunMessage(RunMessage.REQUEST, call.id, call.job, 0, ageNanos));
     watchForSilence(call);
   }
 
-  private CompletableFuture<Job.Run> runHere(String job) {
-    return election.manualTurn(job).thenCompose(turn -> jobs.apply(job, turn));
+  /**
+   * Starts a run, unless one has begun since the call that is {@code ageNanos} old. The time in
+   * transit and the allowance for drift make the call seem later, which at worst adds a run.
+   */
+  private CompletableFuture<Job.Run> runHere(String job, long ageNanos) {
+    return election
+        .manualTurn(job)
+        .thenCompose(turn -> {
+          var since = election.runBegunWithin(job, ageNanos - ageNanos / DRIFT_DIVISOR);
+          if (since.isEmpty()) {
+            return jobs.apply(job, turn);
+          }
+          turn.close();
+          return CompletableFuture.completedFuture(since.get());
+        });
   }
 
   private static Reason reasonOf(Throwable failure) {
@@ -231,7 +257,7 @@ public final class RunRequests implements ChannelHandler, NodeWatcher, FailureWa
   private void answer(String caller, RunMessage request) {
     long id = request.id();
     var answered =
-        runHere(request.text())
+        runHere(request.text(), request.durationNanos())
             .handle((run, failure) ->
                 failure != null
                     ? new RunMessage(RunMessage.REFUSED, id, reasonOf(failure).name())

@@ -4,7 +4,8 @@
  * <ol>
  *   <li>The caller sends that instance one request and never retries, so a job cannot run twice.
  *   <li>The instance refuses, or runs the job and reports the outcome. It sends heartbeats while
- *       the job is running.
+ *       the job is running. For a direct call, it reports a run that has begun since the call
+ *       instead, if there is one.
  *   <li>The caller gives up when that instance goes away or its heartbeats stop.
  * </ol>
  *

@@ -9,7 +9,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls that no scheduler makes. */
 class DirectCallScenariosTest extends Scene {
@@ -37,19 +41,83 @@ class DirectCallScenariosTest extends Scene {
     requests(holder);
     var caller = requests(app("caller", JOB));
     holder.slow = true;
-    holder.due(100);
+    var unused = holder.dueOnScheduler(100);
 
     forward(caller);
     forward(caller);
     pass(15 * 60_000);
     assertThat(ran).containsExactly("holder 100");
 
+    holder.coordinator.ran(JOB, Duration.ofMillis(15 * 60_000 + 1020), null);
     holder.finish();
     pass(5000);
     assertThat(ran).containsExactly("holder 100", "holder on demand");
     forward(caller);
     assertThat(ran).hasSize(3);
     assertThat(logged(Level.WARN)).isEmpty();
+  }
+
+  private List<RunRequests> startThree() {
+    return Stream.of("a", "b", "c").map(name -> requests(app(name, JOB))).toList();
+  }
+
+  @Test
+  void callsOfInstancesThatStartTogetherBecomeOneRun() {
+    startThree().forEach(this::forward);
+
+    pass(10_000);
+
+    assertThat(ran).containsExactly("a on demand");
+    assertThat(logged(Level.WARN)).isEmpty();
+  }
+
+  @Test
+  void requestsToRunNowAreNeverMerged() {
+    var results = startThree().stream().map(each -> each.runNow(JOB)).toList();
+
+    pass(10_000);
+
+    assertThat(results).allMatch(result -> result.state() == Future.State.SUCCESS);
+    assertThat(ran).hasSize(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aScheduledRunAnswersOnlyTheCallsFromBeforeItsBeginning(boolean callsAgain) {
+    var holder = coordinator("holder", JOB);
+    requests(holder);
+    var caller = requests(app("caller", JOB));
+    var direct = holder.coordinator.election().callIfHolder(JOB).orElseThrow();
+    forward(caller);
+    holder.slow = true;
+    var unused = holder.dueOnScheduler(100);
+    direct.close();
+
+    if (callsAgain) {
+      caller.forward(JOB, () -> {});
+    }
+    pass(1000);
+    holder.coordinator.ran(JOB, Duration.ofMillis(1020), null);
+    holder.finish();
+    pass(5000);
+
+    assertThat(ran).hasSize(callsAgain ? 2 : 1);
+  }
+
+  @Test
+  void aCallOfAJobThatNobodySchedulesIsSkippedWithAWarningIfItCannotStart() {
+    var app = coordinator("a");
+
+    requests(app)
+        .forward(
+            JOB,
+            () -> {
+              throw new IllegalStateException("no thread");
+            });
+    pass(500);
+
+    assertThat(app.coordinator.skipped()).isOne();
+    assertThat(logged(Level.WARN)).singleElement().asString().contains("no thread");
   }
 
   @Test

@@ -40,15 +40,15 @@ final class JobGuard implements MethodInterceptor {
   private record Guarded(
       String name, Method method, boolean scheduled, boolean forwarded, AtomicBoolean warned) {
 
-    void warnOnce(String why) {
+    void warnOfHiddenTicks() {
       if (!warned.getAndSet(true)) {
         log.warn(
-            "Calls of {}.{} run only on the coordinator and are skipped elsewhere, because {}. If"
-                + " every instance makes each call, set"
+            "Calls of {}.{} run only on the coordinator and are skipped elsewhere, because its"
+                + " scheduler's calls cannot be told from others. If every instance makes each"
+                + " call, set"
                 + " @RunOnCoordinator(calledOnEveryInstance = true)",
             method.getDeclaringClass().getSimpleName(),
-            method.getName(),
-            why);
+            method.getName());
       }
     }
   }
@@ -233,11 +233,10 @@ final class JobGuard implements MethodInterceptor {
     var times = jobs.times(guarded.name);
     if (times != null && schedulerBegun.getAsBoolean() && times.schedule.hidesTicks()) {
       // This may be a tick, and forwarding those would run the job once for each instance.
-      guarded.warnOnce("its scheduler's calls cannot be told from others");
+      guarded.warnOfHiddenTicks();
       return jobs.askCalled(guarded.name, call, late);
     }
-    return jobs.askForwarded(
-        guarded.name, call, late, () -> guarded.warnOnce("no instance schedules this job"));
+    return jobs.askForwarded(guarded.name, late);
   }
 
   private Guarded guarded(Method invoked) {

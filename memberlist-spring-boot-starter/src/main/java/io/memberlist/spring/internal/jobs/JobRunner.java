@@ -50,7 +50,7 @@ final class JobRunner {
    */
   private static final long ANSWER_SECONDS = 2;
 
-  private static final int MOST_NAMES = 1000;
+  private static final int MOST_NAMES = 10_000;
 
   /** The jobs of each context that shares this coordinator. */
   final Set<ScheduledJobs> sources = ConcurrentHashMap.newKeySet();
@@ -278,28 +278,18 @@ final class JobRunner {
 
   /**
    * Returns a run for a direct call of a job if this instance has the job, and otherwise sends the
-   * call to the instance that has it.
+   * call to the instance that has it. If no instance schedules the job, the call runs here.
    *
-   * @param unscheduled runs if no instance schedules the job. The call is then left to the
-   *     coordinator, as by {@link #askCalled}.
+   * @param late receives the run if that becomes known only after the call
    */
-  Optional<JobRun> askForwarded(
-      String job, Object call, Consumer<JobRun> late, Runnable unscheduled) {
-    if (isAlone()) {
-      return askCalled(job, call, late);
-    }
-    if (!times.containsKey(job) && election.isUnscheduled(job)) {
-      unscheduled.run();
-      return askCalled(job, call, late);
+  Optional<JobRun> askForwarded(String job, Consumer<JobRun> late) {
+    Turn unelected = () -> {};
+    if (isAlone() || (!times.containsKey(job) && election.isUnscheduled(job))) {
+      return Optional.of(calledRun(job, unelected));
     }
     var turn = election.callIfHolder(job);
     if (turn.isEmpty()) {
-      manualRuns.forward(
-          job,
-          () -> {
-            unscheduled.run();
-            election.callLater(call, lateCall(job, late));
-          });
+      manualRuns.forward(job, () -> lateCall(job, late).accept(unelected));
     }
     return turn.map(granted -> calledRun(job, granted));
   }

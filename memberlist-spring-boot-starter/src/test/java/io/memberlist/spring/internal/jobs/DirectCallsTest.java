@@ -8,8 +8,6 @@ import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.CoordinatorGrantedEvent;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.cluster.RunOnCoordinator;
-import io.memberlist.spring.event.NodeEvent;
-import io.memberlist.spring.event.NodeFailedEvent;
 import io.memberlist.spring.event.NodeJoinedEvent;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -101,27 +99,8 @@ class DirectCallsTest {
     public void work() {}
   }
 
-  static class AnyNodeEvent {
-    @EventListener
-    @RunOnCoordinator
-    public void work(NodeEvent event) {}
-  }
-
-  static class AlsoFailures {
-    @EventListener({NodeJoinedEvent.class, NodeFailedEvent.class})
-    @RunOnCoordinator
-    public void work() {}
-  }
-
   @ParameterizedTest
-  @ValueSource(
-      classes = {
-        Consumer.class,
-        OneTime.class,
-        AtStartup.class,
-        AnyNodeEvent.class,
-        AlsoFailures.class
-      })
+  @ValueSource(classes = {Consumer.class, OneTime.class, AtStartup.class})
   void aMethodWhoseCallsCouldBeLostIsRefused(Class<?> bean) {
     instance("a")
         .withBean(bean)
@@ -247,7 +226,7 @@ class DirectCallsTest {
 
   @Tag("long")
   @Test
-  void aJobThatNobodySchedulesRunsOnTheCoordinatorWithOneWarningEach(CapturedOutput output) {
+  void aJobThatNobodySchedulesRunsOnTheInstanceThatCallsIt(CapturedOutput output) {
     billing("first")
         .withPropertyValues("bill=-")
         .run(first -> {
@@ -255,14 +234,15 @@ class DirectCallsTest {
           billing("second")
               .withPropertyValues(joining(first))
               .withPropertyValues("bill=-")
+              .withBean(EarlyCaller.class)
               .run(second -> {
-                for (int i = 0; i < 2; i++) {
-                  assertThat(second.getBean(Billing.class).bill()).isEmpty();
-                  assertThat(first.getBean(Billing.class).bill()).isPresent();
-                }
+                await().atMost(LONG).until(() -> !ran.isEmpty());
 
-                await().atMost(LONG).until(() -> lines(output, "no instance sched") == 2);
-                assertThat(ran).containsExactly("first", "first");
+                assertThat(second.getBean(Billing.class).bill()).isPresent();
+                assertThat(first.getBean(Billing.class).bill()).isPresent();
+
+                assertThat(ran).containsExactly("second", "second", "first");
+                assertThat(output).doesNotContain("are skipped elsewhere");
               });
         });
   }
