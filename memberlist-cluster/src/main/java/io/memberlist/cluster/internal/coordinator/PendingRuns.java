@@ -25,7 +25,7 @@ final class PendingRuns {
   private final Set<String> toReview = new LinkedHashSet<>();
 
   boolean hasRoomFor(String job) {
-    return queues.containsKey(job) || queues.size() < RunHistory.MOST_JOBS;
+    return queues.containsKey(job) || queues.size() < RunHistory.MOST_NAMES;
   }
 
   /** Returns the queue of a job. Callers must use {@link #insert} to add to it. */

@@ -1,6 +1,9 @@
 package io.memberlist.cluster.internal.coordinator;
 
+import io.memberlist.channel.Channel;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Run;
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,15 +15,28 @@ import org.jspecify.annotations.Nullable;
  * Remembers for each job the latest scheduled run that an instance has said it is starting or
  * skipping, so that neither it nor an earlier one is run again. A run that lies far in the future,
  * because a clock is ahead, does not block earlier ones.
+ *
+ * <p>Beyond {@link #MOST_JOBS} names, runs that ended more than the maximum lateness ago are
+ * forgotten. Younger ones stay, so no new name may run while there are {@link #MOST_NAMES}.
  */
 final class RunHistory {
 
   static final int MOST_JOBS = 1000;
 
+  static final int MOST_NAMES = 10_000;
+
   private static final int MOST_IN_A_SERIES = 64;
 
+  /** A run, and the local monotonic time at which it was announced or ended. */
+  private record Entry(Run run, long at) {}
+
+  private final Channel channel;
+  private final Candidates candidates;
   private final Clocks clocks;
-  private final Map<String, Run> runs = new LinkedHashMap<>();
+  private final long latenessNanos;
+
+  /** Is synchronized for {@link #hasRoomFor}. No other thread changes it. */
+  private final Map<String, Entry> runs = Collections.synchronizedMap(new LinkedHashMap<>());
 
   /**
    * For each job, the scheduled times of the latest consecutive runs that this instance told its
@@ -31,8 +47,34 @@ final class RunHistory {
 
   private boolean warned;
 
-  RunHistory(Clocks clocks) {
+  RunHistory(Channel channel, Candidates candidates, Clocks clocks, long latenessNanos) {
+    this.channel = channel;
+    this.candidates = candidates;
     this.clocks = clocks;
+    this.latenessNanos = latenessNanos;
+  }
+
+  /** Returns whether a run of the job can be remembered. May be called from any thread. */
+  boolean hasRoomFor(String job) {
+    return runs.size() < MOST_NAMES || runs.containsKey(job);
+  }
+
+  void forgetOld() {
+    long now = channel.nanoTime();
+    for (var each = runs.values().iterator(); runs.size() > MOST_JOBS && each.hasNext(); ) {
+      var entry = each.next();
+      if (now - entry.at > latenessNanos && !mayGoOn(entry.run)) {
+        each.remove();
+        series.remove(entry.run.job());
+      }
+    }
+  }
+
+  private boolean mayGoOn(Run run) {
+    return !run.ended()
+        && (run.startId() == candidates.startId()
+            || candidates.any(
+                peer -> peer.status != null && peer.status.startId() == run.startId()));
   }
 
   /**
@@ -40,7 +82,7 @@ final class RunHistory {
    * A later run is ignored if it lies far in the future, because it comes from a wrong clock.
    */
   @Nullable Run covering(String job, long due) {
-    var run = runs.get(job);
+    var run = latest(job);
     if (run == null || run.due() < due) {
       return null;
     }
@@ -72,7 +114,7 @@ final class RunHistory {
   /** Records a scheduled run that this instance tells its peers it is starting or skipping. */
   void addOwn(Run run) {
     var own = series.getOrDefault(run.job(), new TreeSet<>());
-    put(run);
+    put(run, 0);
     own.tailSet(run.due()).clear(); // Later entries are from before the clock was set back.
     own.add(run.due());
     if (own.size() > MOST_IN_A_SERIES) {
@@ -82,12 +124,13 @@ final class RunHistory {
   }
 
   boolean isRunning(String job) {
-    var run = runs.get(job);
+    var run = latest(job);
     return run != null && !run.ended();
   }
 
   @Nullable Run latest(String job) {
-    return runs.get(job);
+    var entry = runs.get(job);
+    return entry == null ? null : entry.run;
   }
 
   boolean knows(String job) {
@@ -104,7 +147,7 @@ final class RunHistory {
   boolean announced(Run run, boolean clockIsBehind) {
     var known = covering(run.job(), run.due());
     if (known == null || (clockIsBehind && known.due() > run.due())) {
-      put(run);
+      put(run, 0);
       return true;
     }
     return known.equals(run);
@@ -116,10 +159,23 @@ final class RunHistory {
    * the future, which comes from a wrong clock. Otherwise the plausible run could be repeated.
    */
   void add(Run run) {
-    var known = runs.get(run.job());
+    add(run, 0);
+  }
+
+  private void add(Run run, long ageNanos) {
+    var known = latest(run.job());
     if (known == null || replaces(run, known)) {
-      put(run);
+      put(run, ageNanos);
     }
+  }
+
+  /**
+   * Stores the runs of a status. They keep their ages, or names that are passed from instance to
+   * instance would never grow old.
+   */
+  void heard(Status status) {
+    var ages = status.runAgesNanos().iterator();
+    status.runs().forEach(run -> add(run, ages.hasNext() ? Math.max(0, ages.next()) : 0));
   }
 
   private boolean replaces(Run run, Run known) {
@@ -130,13 +186,14 @@ final class RunHistory {
     return early == clocks.isEarly(known.due()) ? run.due() > known.due() : !early;
   }
 
-  private void put(Run run) {
+  private void put(Run run, long ageNanos) {
     var before = runs.remove(run.job());
-    if (before != null && before.startId() != run.startId()) {
+    if (before != null && before.run.startId() != run.startId()) {
       series.remove(run.job());
     }
-    runs.put(run.job(), run);
-    if (runs.size() > MOST_JOBS) {
+    runs.put(run.job(), new Entry(run, channel.nanoTime() - ageNanos));
+    // Added jobs are never refused, and other instances may have admitted other names.
+    if (runs.size() > MOST_NAMES + MOST_JOBS) {
       var oldest = runs.keySet().iterator().next();
       runs.remove(oldest);
       series.remove(oldest);
@@ -145,12 +202,18 @@ final class RunHistory {
         Election.LOG.warn(
             "Only the runs of the latest {} jobs are remembered, so others may run twice after a"
                 + " change of coordinator; use fewer job names",
-            MOST_JOBS);
+            MOST_NAMES + MOST_JOBS);
       }
     }
   }
 
   List<Run> all() {
-    return List.copyOf(runs.values());
+    return runs.values().stream().map(Entry::run).toList();
+  }
+
+  /** Returns the age of each run of {@link #all}. */
+  List<Long> agesNanos() {
+    long now = channel.nanoTime();
+    return runs.values().stream().map(entry -> now - entry.at).toList();
   }
 }

@@ -43,6 +43,16 @@ final class Skips {
     }
   }
 
+  /** Counts a due time that is refused, and returns the exception for its caller. */
+  IllegalStateException tooManyNames(String job) {
+    count.incrementAndGet();
+    return new IllegalStateException(
+        ("The job '%s' is not run, because %d other names have run within max-lateness, and one"
+                + " that is forgotten could run twice. Let one name do the work of many, and roll"
+                + " that out between two runs")
+            .formatted(escape(job), RunHistory.MOST_NAMES));
+  }
+
   void call(Object call, String why) {
     count.incrementAndGet();
     Election.LOG.warn(SKIPPED_CALL, call, why);

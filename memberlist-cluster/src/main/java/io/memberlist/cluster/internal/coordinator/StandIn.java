@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The request is an announcement that goes to one instance only, the arbiter. Like any instance,
  * that one confirms the first announcement of a due time and records it. So it grants one run, and
  * does not run the due time itself if it calls late.
+ *
+ * <p>It does not ask while an earlier call of its own waits or runs elsewhere, because the
+ * coordinator makes its next call only when that work has ended.
  */
 final class StandIn {
 
@@ -23,41 +26,38 @@ final class StandIn {
   /** How much longer to wait for each instance ahead, so that the first caller in line wins. */
   private static final long STEP_NANOS = Duration.ofMillis(500).toNanos();
 
+  final OwnCalls calls;
+
   private final Shared shared;
   private final Candidates candidates;
   private final Line line;
+  private @Nullable Peer holder;
   private long coordinatorSince;
 
-  StandIn(Shared shared, Line line) {
+  StandIn(Shared shared, Line line, PendingRuns pendingRuns) {
     this.shared = shared;
     this.candidates = shared.candidates();
     this.line = line;
+    calls = new OwnCalls(pendingRuns, this::mayStandInFor, this::runsElsewhere);
   }
 
   /** Gives a new coordinator the whole wait, because it may have a backlog to begin with. */
-  void coordinatorChanged() {
+  void coordinatorChanged(@Nullable Peer coordinator) {
+    holder = coordinator;
     coordinatorSince = shared.channel().nanoTime();
   }
 
   /** Asks for the first due time of a job that this instance can run, once it has waited enough. */
   void ask(Deque<DueTime> queue, Peer coordinator) {
     var job = queue.getFirst().job;
-    boolean coordinatorCalls = announcerOfLatest(job) == coordinator;
-    // A scheduler leaves out what falls due during its own run, so nobody has to run those.
-    var time =
-        queue.stream()
-            .filter(each -> each.later != null && !each.cutOff)
-            .filter(each -> !(coordinatorCalls && each.overlapped))
-            .filter(each -> !shared.blindPeriods().covers(each))
-            .findFirst()
-            .orElse(null);
+    var time = queue.stream().filter(this::mayStandInFor).findFirst().orElse(null);
     long now = shared.channel().nanoTime();
     if (time == null
         || time.granted
-        || !hasWaited(time, coordinator, coordinatorCalls)
+        || waitsForEarlierCall(time, queue)
+        || !hasWaited(time, coordinator)
         || (time.request != null && now - time.askedAt < LEAST_WAIT_NANOS)
         || openElsewhere(job) != null
-        || !line.covers(job)
         || shared.clocks().differs(coordinator)
         || candidates.awaitsFirstWord()) {
       return;
@@ -72,15 +72,48 @@ final class StandIn {
     candidates.tell(List.of(arbiter.name()), time.request);
   }
 
+  private boolean mayStandInFor(DueTime time) {
+    // A scheduler leaves out what falls due during its own run, so nobody has to run those.
+    return time.later != null
+        && !time.cutOff
+        && !(time.overlapped && coordinatorCalls(time.job))
+        && !shared.blindPeriods().covers(time)
+        && line.covers(time.job);
+  }
+
+  private boolean coordinatorCalls(String job) {
+    return holder != null && announcerOfLatest(job) == holder;
+  }
+
+  /**
+   * Returns whether an earlier call holds a due time back. While that call runs, the waiting ones
+   * do not age: they do not become late, and the coordinator gets the whole wait for its next call.
+   */
+  private boolean waitsForEarlierCall(DueTime time, Deque<DueTime> queue) {
+    var earlier = calls.before(time);
+    if (earlier != null && runsElsewhere(earlier)) {
+      long now = shared.channel().nanoTime();
+      queue.stream()
+          .filter(each -> !shared.blindPeriods().covers(each))
+          .forEach(each -> each.since = now);
+    }
+    return earlier != null;
+  }
+
+  private boolean runsElsewhere(DueTime call) {
+    var run = shared.history().latest(call.job);
+    return run != null && run.due() == call.due && openElsewhere(call.job) != null;
+  }
+
   /** A coordinator that made the job's latest run is probably just busy, and gets much longer. */
-  private boolean hasWaited(DueTime time, Peer coordinator, boolean coordinatorCalls) {
+  private boolean hasWaited(DueTime time, Peer coordinator) {
     var settings = shared.settings();
     long now = shared.channel().nanoTime();
     long ahead =
         candidates.all().stream()
             .filter(peer -> peer != coordinator && takesPart(peer) && line.isAhead(peer))
             .count();
-    long wait = coordinatorCalls ? settings.latenessNanos() : settings.settleNanos();
+    long wait = coordinatorCalls(time.job) ? settings.latenessNanos() : settings.settleNanos();
     long free =
         Math.min(now - time.since, now - coordinatorSince) - Math.max(wait, LEAST_WAIT_NANOS);
     var heardAt = time.otherRunHeardAt;

@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 class BoundsScenariosTest extends Scene {
 
   @Test
-  void beyondAThousandWaitingJobsANewOneIsSkipped() {
+  void beyondTenThousandWaitingJobsANewOneIsSkipped() {
     var a = holder("a");
     var b = app("b");
-    IntStream.range(0, 1000).forEach(i -> b.runOnce("tenant " + i, 1));
+    IntStream.range(0, 10_000).forEach(i -> b.runOnce("tenant " + i, 1));
 
     assertThat(b.dueOnScheduler(2)).isDone();
-    assertSkips("WARN 2: 1000 other jobs are waiting");
+    assertSkips("WARN 2: 10000 other jobs are waiting");
     a.send(a.run("tenant 0", 1).end());
     b.due(3);
 

@@ -49,6 +49,9 @@ final class ScriptedInstance implements ChannelHandler, QuorumGuard.User {
   final List<Run> heardRuns = new ArrayList<>();
   final Map<String, Answer> heardAnswers = new LinkedHashMap<>();
 
+  /** The runs in the latest status that had any. */
+  List<Run> runsInStatus = List.of();
+
   private final Scene scene;
   private final Channel channel;
   private final QuorumGuard rollCall;
@@ -116,6 +119,9 @@ final class ScriptedInstance implements ChannelHandler, QuorumGuard.User {
       return;
     }
     var message = CoordinatorMessage.decode(bytes).orElseThrow();
+    if (message instanceof Status status && !status.runs().isEmpty()) {
+      runsInStatus = status.runs();
+    }
     if (message instanceof Status status && status.question() != 0 && answers) {
       var listedAs =
           node.memberlist()
@@ -152,7 +158,8 @@ final class ScriptedInstance implements ChannelHandler, QuorumGuard.User {
         runs,
         false,
         waiting,
-        new Profile(!scene.unready.contains(node.name()), clock, jobs, List.of()));
+        new Profile(!scene.unready.contains(node.name()), clock, jobs, List.of()),
+        List.of());
   }
 
   @Override

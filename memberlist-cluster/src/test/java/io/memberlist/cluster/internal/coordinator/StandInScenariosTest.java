@@ -3,6 +3,8 @@ package io.memberlist.cluster.internal.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,6 +137,107 @@ class StandInScenariosTest extends Scene {
     pass(7000);
 
     assertThat(ran).containsExactly("worker 99");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSecondStepIsLeftToTheCoordinatorThatRunsTheFirst(boolean otherCallsFirst) {
+    var first = coordinator("first");
+    var other = app("other");
+    first.slow = true;
+    for (var app : otherCallsFirst ? List.of(other, first) : List.of(first, other)) {
+      app.runOnce("import", 99);
+      pass(100);
+    }
+    other.runOnce("invoice", 100);
+
+    pass(60_000);
+    first.finish();
+    pass(4000);
+    first.runOnce("invoice", 100);
+    pass(10_000);
+
+    assertThat(ran).containsExactly("first import 99", "first invoice 100");
+  }
+
+  @Test
+  void aSecondStepWaitsWhileTheFirstWaitsForABusyCoordinator() {
+    var busy = coordinator("busy");
+    var other = app("other");
+    busy.runOnce("import", 98);
+    pass(100);
+
+    other.runOnce("import", 99);
+    other.runOnce("invoice", 100);
+    pass(601_000);
+
+    assertThat(ran).containsExactly("busy import 98", "other import 99", "other invoice 100");
+  }
+
+  @Test
+  void theWaitForAnEarlierStepIsNoLateness() {
+    var first = coordinator("first");
+    var other = app("other");
+    first.slow = true;
+    first.runOnce("import", 99);
+    other.runOnce("import", 99);
+    other.runOnce("invoice", 100);
+    pass(15 * 60_000);
+    assertThat(ran).containsExactly("first import 99");
+
+    first.retire();
+    pass(1000);
+    first.finish();
+    pass(1000);
+
+    assertThat(ran).containsExactly("first import 99", "other invoice 100");
+    assertSkips();
+  }
+
+  @Test
+  void aWorkersOwnNameDoesNotWaitForWorkThatItHasNotCalledBefore() {
+    var web = coordinator("web");
+    var worker = app("worker");
+    web.slow = true;
+    web.runOnce("backup", 100);
+    web.runOnce("report", 100);
+
+    worker.runOnce("mail", 100);
+    worker.runOnce("report", 100);
+    pass(5400);
+
+    assertThat(ran).contains("worker mail 100");
+  }
+
+  @Test
+  void aWorkersOwnNameDoesNotWaitForADueTimeThatTheCoordinatorLeavesOut() {
+    var web = coordinator("web");
+    var worker = app("worker");
+    web.slow = true;
+    web.due(99);
+    worker.due(99, 100);
+    web.finish();
+
+    worker.runOnce("mail", 100);
+    pass(5400);
+
+    assertThat(ran).containsExactly("web 99", "worker mail 100");
+  }
+
+  @Test
+  void aWorkersOwnNamesBeginInTheirOrderAfterOneWait() {
+    coordinator("web");
+    var older = app("older");
+    var younger = app("younger");
+    older.slow = true;
+    var names = IntStream.range(0, 200).mapToObj(i -> "export " + i).toList();
+
+    for (var worker : List.of(younger, older)) {
+      names.forEach(name -> worker.runOnce(name, 100));
+    }
+    pass(7000);
+
+    assertThat(ran).isEqualTo(names.stream().map(name -> "older " + name + " 100").toList());
   }
 
   private void withMethod() {
