@@ -11,7 +11,7 @@ import org.springframework.util.ReflectionUtils;
 /** Finds out at startup whether the application injects the coordinator, then or later. */
 final class Injections {
 
-  private static final String JOB_DETAIL = "org.quartz.JobDetail";
+  private static final String QUARTZ = "org.quartz.Scheduler";
 
   private Injections() {}
 
@@ -25,7 +25,7 @@ final class Injections {
         return true;
       }
     }
-    return existInQuartzJobs(beans);
+    return false;
   }
 
   /** Inspects a bean that is created later, such as a lazy or a prototype one. */
@@ -43,21 +43,16 @@ final class Injections {
     }
   }
 
-  /** Quartz creates a job only when it fires. It is no dependency, so this uses reflection. */
-  private static boolean existInQuartzJobs(ConfigurableListableBeanFactory beans) {
-    if (!ClassUtils.isPresent(JOB_DETAIL, beans.getBeanClassLoader())) {
+  /**
+   * Returns whether the application has a scheduler of Quartz. That creates a job only when it
+   * fires, so nothing tells before whether one injects the coordinator.
+   */
+  static boolean mayComeFromQuartz(ConfigurableListableBeanFactory beans) {
+    if (!ClassUtils.isPresent(QUARTZ, beans.getBeanClassLoader())) {
       return false;
     }
-    var type = ClassUtils.resolveClassName(JOB_DETAIL, beans.getBeanClassLoader());
-    var jobClass = ClassUtils.getMethod(type, "getJobClass");
-    for (var name : beans.getBeanNamesForType(type, false, false)) {
-      if (beans.containsSingleton(name)
-          && type.isInstance(beans.getBean(name))
-          && hasField((Class<?>) ReflectionUtils.invokeMethod(jobClass, beans.getBean(name)))) {
-        return true;
-      }
-    }
-    return false;
+    var type = ClassUtils.resolveClassName(QUARTZ, beans.getBeanClassLoader());
+    return beans.getBeanNamesForType(type, true, false).length > 0;
   }
 
   private static boolean hasField(@Nullable Class<?> type) {
