@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.jobs;
 
 import io.memberlist.spring.cluster.CoordinatorGrantedEvent;
 import io.memberlist.spring.cluster.RunOnCoordinator;
+import io.memberlist.spring.event.MemberlistEvent;
 import io.memberlist.spring.event.NodeEvent;
 import io.memberlist.spring.event.NodeLeftEvent;
 import java.lang.reflect.Method;
@@ -25,7 +26,7 @@ final class DirectCalls {
             method, event -> event == CoordinatorGrantedEvent.class || isNoDeparture(event));
   }
 
-  static boolean isCalledOnEveryInstance(Method method) {
+  private static boolean isCalledOnEveryInstance(Method method) {
     var guard = AnnotatedElementUtils.findMergedAnnotation(method, RunOnCoordinator.class);
     return guard != null && guard.calledOnEveryInstance();
   }
@@ -40,11 +41,15 @@ final class DirectCalls {
     return !events.isEmpty() && events.stream().allMatch(event);
   }
 
-  /** A coordinator that departs does not hear of it. */
   private static boolean isNoDeparture(Class<?> event) {
-    return NodeEvent.class.isAssignableFrom(event)
-        && !event.isAssignableFrom(NodeLeftEvent.class)
-        && !NodeLeftEvent.class.isAssignableFrom(event);
+    return NodeEvent.class.isAssignableFrom(event) && !mayBeDeparture(event);
+  }
+
+  /** A coordinator that departs does not hear of it. */
+  private static boolean mayBeDeparture(Class<?> event) {
+    return NodeLeftEvent.class.isAssignableFrom(event)
+        || (MemberlistEvent.class.isAssignableFrom(event)
+            && event.isAssignableFrom(NodeLeftEvent.class));
   }
 
   /**
@@ -53,15 +58,36 @@ final class DirectCalls {
    * @throws IllegalStateException with the reason and the remedy
    */
   static void check(Method method, UnaryOperator<String> resolver) {
-    if (reachCoordinator(method)
-        || (JobShapes.isScheduled(method) && !new Schedule(method, resolver).isOneTime())) {
-      return;
+    if (JobShapes.isScheduled(method) && !new Schedule(method, resolver).isOneTime()) {
+      return; // Its next run makes up for a lost call.
     }
-    throw new IllegalStateException(
-        ("%s.%s() has @RunOnCoordinator but no schedule that repeats, so a call that only another"
-                + " instance than the coordinator gets would be lost. Remove the annotation, or, if"
-                + " every instance makes each call, as with Quartz, set"
-                + " @RunOnCoordinator(calledOnEveryInstance = true).")
-            .formatted(method.getDeclaringClass().getName(), method.getName()));
+    var events = JobShapes.eventTypes(method);
+    if (events.stream().anyMatch(RunOnCoordinatorPostProcessor::isClusterEvent)) {
+      throw refusal(
+          method,
+          "and listens to a cluster event, so events would be handled nowhere or twice whenever the"
+              + " coordinator changes, as in every rollout. To handle each once, publish an"
+              + " ordinary Spring event for it, and remove the annotation.");
+    }
+    if (events.stream().anyMatch(DirectCalls::mayBeDeparture)) {
+      throw refusal(
+          method,
+          "and listens to departures, so it would run nowhere when the member that fails is the"
+              + " coordinator. Instead, compare your records with Memberlist.members() in a"
+              + " @Scheduled method with @RunOnCoordinator.");
+    }
+    if (!reachCoordinator(method)) {
+      throw refusal(
+          method,
+          "but no schedule that repeats, so a call that only another instance than the coordinator"
+              + " gets would be lost. Remove the annotation, or, if every instance makes each call,"
+              + " as with Quartz, set @RunOnCoordinator(calledOnEveryInstance = true).");
+    }
+  }
+
+  private static IllegalStateException refusal(Method method, String why) {
+    return new IllegalStateException(
+        "%s.%s() has @RunOnCoordinator %s"
+            .formatted(method.getDeclaringClass().getName(), method.getName(), why));
   }
 }

@@ -72,8 +72,9 @@ final class GuardedBeans {
     var proxy = injected != null ? injected : proxy(bean, beanName);
     var shapes = new JobShapes(typeOf(bean));
     UnaryOperator<String> resolver = this::resolve;
+    LifecycleMethods.check(beanName, shapes, beans);
     jobs.addMethods(beanName, shapes, resolver);
-    warnings.check(beanName, shapes, beans);
+    warnings.check(beanName, shapes);
     // Skip a scoped proxy: Spring schedules its target instead, which is a separate bean.
     if (!(bean instanceof AopInfrastructureBean) && isSchedulingEnabled()) {
       jobs.add(beanName, proxy, shapes, resolver);

@@ -51,48 +51,96 @@ class JobCallbacksTest {
   @EnableScheduling
   static class Scheduling {}
 
-  static class Feed implements InitializingBean, DisposableBean {
+  static class Loads {
     @PostConstruct
     @Scheduled(cron = YEARLY)
     @RunOnCoordinator
     public void load() {}
+  }
 
+  static class LoadsWithoutSchedule {
+    @PostConstruct
+    @RunOnCoordinator
+    public void load() {}
+  }
+
+  static class Flushes {
     @PreDestroy
     @Scheduled(cron = YEARLY)
     @RunOnCoordinator
     public void flush() {}
+  }
 
+  static class Initializes implements InitializingBean {
     @Override
     @RunOnCoordinator(calledOnEveryInstance = true)
     public void afterPropertiesSet() {}
+  }
 
+  static class Disposes implements DisposableBean {
     @Override
     @RunOnCoordinator(calledOnEveryInstance = true)
     public void destroy() {}
+  }
 
+  static class Opens {
     @RunOnCoordinator(calledOnEveryInstance = true)
     public void open() {}
+  }
 
+  @ParameterizedTest
+  @ValueSource(
+      classes = {
+        Loads.class,
+        LoadsWithoutSchedule.class,
+        Flushes.class,
+        Initializes.class,
+        Disposes.class,
+        Opens.class
+      })
+  void aGuardedMethodThatSpringCallsWithoutTheProxyIsRefused(Class<?> type) {
+    runner
+        .withInitializer(context ->
+            ((GenericApplicationContext) context)
+                .registerBean(
+                    "feed",
+                    type,
+                    bean -> bean.setInitMethodName(type == Opens.class ? "open" : null)))
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContainingAll(type.getSimpleName() + ".", "without the proxy"));
+  }
+
+  record CallsAnotherBeansJob(Guarded jobs) {
     @PostConstruct
-    @Scheduled(cron = YEARLY)
-    public void unguarded() {}
+    void start() {
+      jobs.twice();
+    }
+  }
 
-    @Scheduled(cron = YEARLY)
-    @RunOnCoordinator
-    public void ordinary() {}
+  static class CallsItsOwnJob extends Guarded {
+    @PostConstruct
+    void start() {
+      twice();
+    }
   }
 
   @Test
-  void eachGuardedMethodThatSpringCallsWithoutTheProxyIsWarnedOfOnce(CapturedOutput output) {
+  void aSeparateInitMethodMayCallAJob() {
     runner
-        .withBean("one", Feed.class, Feed::new, bean -> bean.setInitMethodName("open"))
-        .withBean("other", Feed.class, Feed::new)
+        .withBean(CallsItsOwnJob.class)
+        .withBean(CallsAnotherBeansJob.class)
         .run(context -> assertThat(context).hasNotFailed());
+  }
 
-    assertThat(output.toString().lines().filter(line -> line.contains("runs on every instance")))
-        .allMatch(line -> line.contains("WARN"))
-        .map(line -> line.replaceAll(".*Feed\\.(\\w+) has .*", "$1"))
-        .containsExactlyInAnyOrder("load", "flush", "afterPropertiesSet", "destroy", "open");
+  @Test
+  void nothingIsRefusedWhileTheStarterIsOff() {
+    runner
+        .withPropertyValues("memberlist.enabled=false")
+        .withBean(Loads.class)
+        .run(context -> assertThat(context).hasNotFailed());
   }
 
   static class Named {
