@@ -62,7 +62,8 @@ public final class PayloadWriter {
   private static List<JsonView> othersOf(ResolvableType type, List<ClusterEventCodec> codecs) {
     var json = first(JsonClusterEventCodec.class, codecs);
     var records = first(RecordClusterEventCodec.class, codecs);
-    List<JsonView> all = json != null ? json.others() : records != null ? records.others() : List.of();
+    List<JsonView> all =
+        json != null ? json.others() : records != null ? records.others() : List.of();
     return all.stream().filter(each -> Plainness.of(type, each) == Plainness.UNKNOWN).toList();
   }
 

@@ -87,10 +87,12 @@ public final class NodeCoordinator extends MemberlistCoordinator
   @Override
   public void afterSingletonsInstantiated() {
     if (Injections.exist(context.getBeanFactory())
-        || Injections.mayComeFromQuartz(context.getBeanFactory())
         || Listeners.exist(context, CoordinatorGrantedEvent.class)
         || Listeners.exist(context, CoordinatorRevokedEvent.class)) {
       require();
+      enter();
+    } else if (Injections.mayComeFromQuartz(context.getBeanFactory())) {
+      Identity.in(context).addTagsIfPossible();
       enter();
     }
   }

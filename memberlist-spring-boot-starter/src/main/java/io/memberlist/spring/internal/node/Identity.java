@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.node;
 
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
+import io.memberlist.NodeMetadataException;
 import io.memberlist.Tags;
 import io.memberlist.internal.net.CurrentSeeds;
 import io.memberlist.spring.internal.ServiceTags;
@@ -53,6 +54,7 @@ public final class Identity {
   private volatile @Nullable String neededBy;
 
   private volatile @Nullable String tagsNeededBy;
+  private volatile boolean tagsWanted;
 
   Identity(ApplicationContext context, AnnouncedTags tags, @Nullable String serviceId) {
     this.context = context;
@@ -129,6 +131,11 @@ public final class Identity {
     }
   }
 
+  /** Prepares the starter's node for a feature that may never be used, and so refuses nothing. */
+  public void addTagsIfPossible() {
+    tagsWanted = true;
+  }
+
   /** Tells other applications that this one may evict from the caches that they list. */
   public void listsCaches() {
     tags.announce(ServiceTags.CACHES, "1");
@@ -195,7 +202,14 @@ public final class Identity {
   /** Returns the metadata to announce in place of the application's. */
   byte[] complete(byte[] meta) {
     var feature = tagsNeededBy;
-    return feature == null ? meta : withTags(meta, feature);
+    if (feature != null) {
+      return withTags(meta, feature);
+    }
+    try {
+      return tagsWanted ? withTags(meta, "") : meta;
+    } catch (IdentityException | NodeMetadataException _) {
+      return meta; // The feature is refused if it is ever used.
+    }
   }
 
   /** Returns the same array if no tag is missing. */

@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.codec;
 
-import io.memberlist.spring.internal.codec.Shapes.AllRounded;
 import static io.memberlist.spring.internal.codec.Application.MAX_BYTES;
 import static io.memberlist.spring.internal.codec.Application.SNAKE_CASE;
 import static io.memberlist.spring.internal.codec.Values.describe;
@@ -14,6 +13,7 @@ import io.memberlist.spring.internal.codec.Shapes.Accounts;
 import io.memberlist.spring.internal.codec.Shapes.Address;
 import io.memberlist.spring.internal.codec.Shapes.Adopted;
 import io.memberlist.spring.internal.codec.Shapes.Aged;
+import io.memberlist.spring.internal.codec.Shapes.AllRounded;
 import io.memberlist.spring.internal.codec.Shapes.Animal;
 import io.memberlist.spring.internal.codec.Shapes.AsText;
 import io.memberlist.spring.internal.codec.Shapes.Audited;
@@ -374,8 +374,12 @@ class ShapesTest {
               "a serializer of a field that rounds",
               _ -> new Rounded(new BigDecimal("1.08765")),
               "Rounded.rate"),
-          refused("a serializer of elements that rounds", _ -> new AllRounded(List.of(new BigDecimal("1.08765"))), "AllRounded.rates"),
-          refused("a small Long in an Object",
+          refused(
+              "a serializer of elements that rounds",
+              _ -> new AllRounded(List.of(new BigDecimal("1.08765"))),
+              "AllRounded.rates"),
+          refused(
+              "a small Long in an Object",
               _ -> new Loose(1L),
               "Integer instead of Long in Loose.key"),
           refused(
