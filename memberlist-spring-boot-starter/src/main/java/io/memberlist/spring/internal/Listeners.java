@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal;
 
 import java.util.ConcurrentModificationException;
+import java.util.function.Predicate;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
@@ -19,25 +20,46 @@ public final class Listeners {
     if (!(publisher instanceof AbstractApplicationContext context)) {
       return true;
     }
-    var parent = context.getParent();
-    return isRegistered(context, event)
-        || isDeclared(context, event)
-        || parent != null && exist(parent, event);
+    return exist(context, accepts -> accepts.test(event));
   }
 
-  private static boolean isRegistered(
-      AbstractApplicationContext context, Class<? extends ApplicationEvent> event) {
+  /** Like {@link #exist}, but a listener of all events, as Spring Security has, does not count. */
+  public static boolean name(
+      ApplicationEventPublisher publisher, Class<? extends ApplicationEvent> event) {
+    return publisher instanceof AbstractApplicationContext context
+        && exist(context, accepts -> accepts.test(event) && !accepts.test(Unrelated.class));
+  }
+
+  private abstract static class Unrelated extends ApplicationEvent {
+    private static final long serialVersionUID = 1L;
+
+    Unrelated(Object source) {
+      super(source);
+    }
+  }
+
+  /** Judges a listener by the events that it accepts. */
+  private interface Wanted extends Predicate<Predicate<Class<? extends ApplicationEvent>>> {}
+
+  private static boolean exist(AbstractApplicationContext context, Wanted wanted) {
+    return isRegistered(context, wanted)
+        || isDeclared(context, wanted)
+        || (context.getParent() instanceof AbstractApplicationContext parent
+            && exist(parent, wanted));
+  }
+
+  private static boolean isRegistered(AbstractApplicationContext context, Wanted wanted) {
     try {
       for (var listener : context.getApplicationListeners()) {
         // Skip Spring Boot's listeners, some of which accept every event but ignore ours.
         if (!listener.getClass().getName().startsWith("org.springframework.boot.")
-            && new GenericApplicationListenerAdapter(listener).supportsEventType(event)) {
+            && wanted.test(new GenericApplicationListenerAdapter(listener)::supportsEventType)) {
           return true;
         }
       }
       return false;
     } catch (ConcurrentModificationException _) {
-      return true; // another thread is adding a listener, and Spring offers no lock for that set
+      return isRegistered(context, wanted); // Another thread is adding a listener.
     }
   }
 
@@ -45,12 +67,13 @@ public final class Listeners {
    * Returns whether a listener bean that does not exist yet accepts the event. Spring creates a
    * lazy or prototype listener only at its first event.
    */
-  private static boolean isDeclared(AbstractApplicationContext context, Class<?> event) {
+  private static boolean isDeclared(AbstractApplicationContext context, Wanted wanted) {
     var beans = context.getBeanFactory();
     for (var name : beans.getBeanNamesForType(ApplicationListener.class)) {
       if (!beans.containsSingleton(name)) {
         var type = ResolvableType.forClass(beans.getType(name, false));
-        if (type.as(ApplicationListener.class).getGeneric().toClass().isAssignableFrom(event)) {
+        if (wanted.test(
+            type.as(ApplicationListener.class).getGeneric().toClass()::isAssignableFrom)) {
           return true;
         }
       }

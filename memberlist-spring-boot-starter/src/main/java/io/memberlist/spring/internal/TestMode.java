@@ -29,11 +29,16 @@ public final class TestMode {
     return isSet(environment, STANDALONE) || isSet(environment, ENABLED);
   }
 
-  /** Like {@link #isOn}, but also true in a test of Spring Boot or JUnit that has neither. */
-  public static boolean isAnyTest(Environment environment, @Nullable ClassLoader classes) {
+  /** Like {@link #isOn}, but also true in any {@code @SpringBootTest}. */
+  public static boolean isOnOrOfSpringBoot(Environment environment) {
     return isOn(environment)
         || environment.containsProperty(
-            "org.springframework.boot.test.context.SpringBootTestContextBootstrapper")
+            "org.springframework.boot.test.context.SpringBootTestContextBootstrapper");
+  }
+
+  /** Is also true in any other test that JUnit runs. */
+  public static boolean isAnyTest(Environment environment, @Nullable ClassLoader classes) {
+    return isOnOrOfSpringBoot(environment)
         || ClassUtils.isPresent("org.junit.platform.launcher.Launcher", classes);
   }
 

@@ -192,7 +192,7 @@ class AnyOrderTest {
     browser.await(() -> browser.all(".node.dead").size() == 3);
 
     browser.command("add");
-    browser.await(() -> !json("/actuator/memberlist/instances").path("replaced").isEmpty());
+    browser.await(() -> !browser.all(".node[data-name=demo-5]").isEmpty());
     lookFrom(browser, holder);
     click(browser, "price");
     lookFrom(browser, "sample-1");

@@ -1,7 +1,9 @@
 package io.memberlist.libraries;
 
 import io.memberlist.Config;
+import io.memberlist.Delegate;
 import io.memberlist.Memberlist;
+import io.memberlist.Tags;
 import io.memberlist.spring.cluster.CacheClearedEvent;
 import io.memberlist.spring.internal.cache.CacheEvictions;
 import io.memberlist.test.VirtualCluster;
@@ -123,7 +125,13 @@ final class CachingShop implements AutoCloseable {
   final class Instance {
     final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
     final List<String> cleared = new CopyOnWriteArrayList<>();
-    final VirtualNode node = cluster.add("shop-" + all.size());
+    final VirtualNode node =
+        cluster.add(
+            Config.lan()
+                .withImprovements()
+                .name("shop-" + all.size())
+                .delegate(new Named())
+                .build());
 
     private Instance() {
       context.getBeanFactory().registerSingleton("node", node.memberlist());
@@ -192,6 +200,13 @@ final class CachingShop implements AutoCloseable {
   CachingShop(Supplier<CacheManager> managers, long seed) {
     this.managers = managers;
     cluster = VirtualCluster.of(seed).preset(() -> Config.lan().withImprovements()).nodes(0).off();
+  }
+
+  private static final class Named implements Delegate {
+    @Override
+    public byte[] nodeMeta(int limit) {
+      return Tags.encode(Map.of("boot.app", "shop"));
+    }
   }
 
   Instance start() {

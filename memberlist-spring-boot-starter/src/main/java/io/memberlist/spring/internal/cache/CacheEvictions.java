@@ -264,7 +264,7 @@ public final class CacheEvictions
     Identity.ifIn(listeners)
         .ifPresent(identity -> {
           if (!caches.sharesAllLocal()) {
-            identity.listsCaches();
+            identity.listsCaches(node);
           }
           identity.requireTags("cache eviction", node);
         });

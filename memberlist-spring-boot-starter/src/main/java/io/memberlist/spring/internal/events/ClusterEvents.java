@@ -7,6 +7,7 @@ import io.memberlist.cluster.internal.eviction.EvictionChannel;
 import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.cluster.ReactiveClusterEventPublisher;
+import io.memberlist.spring.internal.LazyBeans;
 import io.memberlist.spring.internal.NodeUser;
 import io.memberlist.spring.internal.Traces;
 import io.memberlist.spring.internal.node.Identity;
@@ -120,6 +121,7 @@ public final class ClusterEvents
   }
 
   private EventSender createSender(int maxBytes) {
+    Identity.ifIn(publisher).ifPresent(Identity::addTagsIfPossible);
     var writer = new EventWriter(types, codecs, maxBytes);
     return new EventSender(connection, parts.get(), writer, counts);
   }
@@ -156,8 +158,9 @@ public final class ClusterEvents
   /** Returns whether a bean of the application has this publisher or the reactive one. */
   private static boolean isInjected(AbstractApplicationContext context) {
     return Stream.of("memberlistClusterEvents", "memberlistReactiveClusterEventPublisher")
-        .flatMap(name -> Stream.of(context.getBeanFactory().getDependentBeans(name)))
-        .anyMatch(name -> !name.startsWith("memberlist"));
+            .flatMap(name -> Stream.of(context.getBeanFactory().getDependentBeans(name)))
+            .anyMatch(name -> !name.startsWith("memberlist"))
+        || LazyBeans.inject(context.getBeanFactory(), ClusterEventPublisher.class);
   }
 
   private NodeStart findStart() {

@@ -137,7 +137,8 @@ final class Candidacy {
   }
 
   private void publish(boolean held) {
-    if (held == granted) {
+    // A node without the tags cannot find the others, so its role would mean nothing.
+    if (held == granted || (held && !bean.isRequired() && !instances.isNamed())) {
       return;
     }
     granted = held;

@@ -87,13 +87,15 @@ public final class NodeCoordinator extends MemberlistCoordinator
   @Override
   public void afterSingletonsInstantiated() {
     if (Injections.exist(context.getBeanFactory())
-        || Listeners.exist(context, CoordinatorGrantedEvent.class)
-        || Listeners.exist(context, CoordinatorRevokedEvent.class)) {
+        || Listeners.name(context, CoordinatorGrantedEvent.class)
+        || Listeners.name(context, CoordinatorRevokedEvent.class)) {
       require();
       enter();
     } else if (Injections.mayComeFromQuartz(context.getBeanFactory())) {
       Identity.in(context).addTagsIfPossible();
       enter();
+    } else if (Listeners.exist(context, CoordinatorGrantedEvent.class)) {
+      enter(); // A listener of all events does not show that the application needs the role.
     }
   }
 
@@ -107,6 +109,11 @@ public final class NodeCoordinator extends MemberlistCoordinator
 
   @Override
   public Optional<String> current() {
+    require();
+    return consulted();
+  }
+
+  private Optional<String> consulted() {
     var entered = consult();
     return entered == null ? Optional.empty() : entered.current();
   }
@@ -124,6 +131,7 @@ public final class NodeCoordinator extends MemberlistCoordinator
   @Override
   public CompletableFuture<Job.Run> runNow(String name) {
     Objects.requireNonNull(name, "name");
+    Identity.in(context).addTagsIfPossible(); // The endpoint calls this too.
     var entered = enter();
     return entered != null
         ? entered.runner().manualRuns().runNow(name)
@@ -140,7 +148,7 @@ public final class NodeCoordinator extends MemberlistCoordinator
   @Override
   public Optional<String> peek() {
     return wanted
-        ? current()
+        ? consulted()
         : new TaggedInstances(memberlist.get(), tags, state, context)
             .oldest(properties.getSettleTime(), properties.getMinMembers());
   }
@@ -216,6 +224,10 @@ public final class NodeCoordinator extends MemberlistCoordinator
     }
     candidacy = new Candidacy(this, node, properties, tags, state, context);
     return candidacy;
+  }
+
+  boolean isRequired() {
+    return required;
   }
 
   boolean isStopped() {

@@ -119,7 +119,7 @@ final class Exposure
     // Of several nodes, one may have the key while another talks to members that have none.
     if (configs.stream().noneMatch(Exposure::hasKey)
         && !configs.stream().map(Config::bindAddr).allMatch(Exposure::isLoopback)
-        && !TestMode.isOn(context.getEnvironment())) {
+        && !TestMode.isOnOrOfSpringBoot(context.getEnvironment())) {
       sourceOfKey()
           .ifPresent(source -> {
             var own = new ApplicationBeans(context.getBeanFactory()).describeNodesAndConfigs();

@@ -3,18 +3,26 @@ package io.memberlist.spring.internal.node;
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.NodeMetadataException;
+import io.memberlist.OperationTimeoutException;
 import io.memberlist.Tags;
+import io.memberlist.cluster.Ownership;
 import io.memberlist.internal.net.CurrentSeeds;
+import io.memberlist.spring.internal.ApplicationInstances;
+import io.memberlist.spring.internal.LazyBeans;
 import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.TestMode;
 import io.memberlist.spring.internal.config.MockedNodes;
+import io.memberlist.spring.request.ClusterRequests;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.StringUtils;
 
 /**
@@ -33,11 +41,12 @@ import org.springframework.util.StringUtils;
  * training run that exits before is not. A feature that is first used later is refused at that
  * call.
  */
-public final class Identity {
+public final class Identity implements SmartInitializingSingleton {
 
   static final String BEAN_NAME = "memberlistIdentity";
 
   private static final int MAX_BYTES = 512;
+  private static final Duration SPREADING = Duration.ofSeconds(5);
   private static final List<String> REQUIRED =
       List.of(ServiceTags.APP, ServiceTags.SINCE, ServiceTags.LIFE);
 
@@ -90,6 +99,20 @@ public final class Identity {
     return application;
   }
 
+  /** Notes the features that lazy beans will use, so that a refusal does not wait for them. */
+  @Override
+  public void afterSingletonsInstantiated() {
+    if (context instanceof ConfigurableApplicationContext own
+        && context.containsBean(FeatureNode.BEAN_NAME)) {
+      if (LazyBeans.inject(own.getBeanFactory(), ClusterRequests.class)) {
+        in(context).requireTags("a cluster request", context.getBean(FeatureNode.class).node());
+      }
+      if (LazyBeans.inject(own.getBeanFactory(), Ownership.class)) {
+        in(context).requireInstances("ownership", context.getBean(FeatureNode.class).node());
+      }
+    }
+  }
+
   void announcedBy(Memberlist starters) {
     node = starters;
   }
@@ -124,7 +147,7 @@ public final class Identity {
       boolean changes = withTags(before, feature) != before;
       tagsNeededBy = feature;
       if (changes) {
-        ServiceAnnouncement.broadcast(used);
+        spreadTags(used);
       }
     } else {
       tagsNeededBy = feature;
@@ -133,12 +156,33 @@ public final class Identity {
 
   /** Prepares the starter's node for a feature that may never be used, and so refuses nothing. */
   public void addTagsIfPossible() {
-    tagsWanted = true;
+    var starters = node;
+    if (!tagsWanted && tagsNeededBy == null) {
+      tagsWanted = true;
+      if (starters != null
+          && starters.status() == Memberlist.Status.RUNNING
+          && !ApplicationInstances.isNamed(starters.localNode())) {
+        ServiceAnnouncement.broadcast(starters);
+      }
+    }
+  }
+
+  /**
+   * Announces the tags, and waits until they have spread. Of two instances that do so at once, at
+   * least one then sees the other before it decides anything.
+   */
+  private static void spreadTags(Memberlist node) {
+    try {
+      node.updateNode(SPREADING);
+    } catch (OperationTimeoutException _) {
+      // Gossip goes on.
+    }
   }
 
   /** Tells other applications that this one may evict from the caches that they list. */
-  public void listsCaches() {
+  public void listsCaches(Memberlist used) {
     tags.announce(ServiceTags.CACHES, "1");
+    ServiceAnnouncement.broadcast(used); // An application's own node may be running already.
   }
 
   /**
@@ -161,6 +205,9 @@ public final class Identity {
       // needs no instances, it names its application only for a later election, and if there is
       // room.
       tags.announce(ServiceTags.UP, "0");
+      if (tagsNeededBy == null && Tags.encode(tags.all()).length > MAX_BYTES) {
+        tags.announce(ServiceTags.LIFE, null);
+      }
       if (tagsNeededBy == null
           && (!context.containsBean("memberlistCoordinator")
               || Tags.encode(tags.all()).length > MAX_BYTES)) {
@@ -219,7 +266,7 @@ public final class Identity {
     }
     var own = Tags.decode(meta);
     var all = new LinkedHashMap<>(tags.identity());
-    if (!all.containsKey(ServiceTags.APP)) {
+    if (!all.keySet().containsAll(REQUIRED)) {
       throw IdentityException.noRoom(feature);
     }
     all.putAll(own);

@@ -45,7 +45,8 @@ public final class IdentityException extends IllegalStateException {
 
   static IdentityException noRoom(String feature) {
     return new IdentityException(
-        "The application's tags leave no room for boot.app, which %s needs.".formatted(feature),
+        "The application's tags leave no room for the starter's, which %s needs."
+            .formatted(feature),
         "Shorten or remove tags under 'memberlist.tags'." + STOP + ".");
   }
 

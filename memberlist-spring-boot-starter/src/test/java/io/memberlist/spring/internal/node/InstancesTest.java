@@ -13,6 +13,7 @@ import io.memberlist.spring.autoconfigure.MemberlistConfigCustomizer;
 import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.cluster.ClusterEvent;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.cluster.CoordinatorGrantedEvent;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.cluster.RunOnCoordinator;
 import io.memberlist.spring.internal.cache.MemberlistCacheEvictionAutoConfiguration;
@@ -37,7 +38,9 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -77,6 +80,25 @@ public class InstancesTest {
     @EventListener
     void on(Changed event) {}
   }
+
+  static class Auditing {
+    @EventListener
+    void on(ApplicationEvent any) {}
+  }
+
+  static class Granted {
+    @EventListener
+    void on(CoordinatorGrantedEvent event) {}
+  }
+
+  @Lazy
+  record LazyAsking(ClusterRequests requests) {}
+
+  @Lazy
+  record LazyOwning(Ownership ownership) {}
+
+  @Lazy
+  record LazyPublishing(ClusterEventPublisher publisher) {}
 
   static class Caching {
     @Bean
@@ -200,6 +222,7 @@ public class InstancesTest {
         row("tags that leave no room for the life", Members.class)
             .with(NAME, "memberlist.tags.notes=" + "x".repeat(445))
             .isRefused("512"),
+        row("a listener of all events", Auditing.class, OwnConfig.class).announcesOnly(),
         row("membership with a Config bean", OwnConfig.class).announcesOnly(),
         row("membership with a delegate's tags", OwnTags.class).announcesOnly("rack"),
         row("membership with other metadata", OwnMetadata.class).announcesOnly(),
@@ -216,6 +239,10 @@ public class InstancesTest {
     var features =
         Stream.of(
                 Jobs.class,
+                Granted.class,
+                LazyAsking.class,
+                LazyOwning.class,
+                LazyPublishing.class,
                 Elected.class,
                 Owning.class,
                 Asking.class,
@@ -248,6 +275,7 @@ public class InstancesTest {
                     "org.springframework.boot.test.context.SpringBootTestContextBootstrapper=true"),
             row("jobs in a pod, before the node starts", Jobs.class)
                 .with(NAME, POD, "memberlist.auto-startup=false"),
+            row("a listener of all events in a pod", Auditing.class).with(POD, LOCALHOST),
             row("membership in a pod", Members.class).with(NAME, POD, LOCALHOST),
             row("jobs on a laptop", Jobs.class).with(NAME, LOCALHOST),
             row("jobs on a first host", Jobs.class)));
