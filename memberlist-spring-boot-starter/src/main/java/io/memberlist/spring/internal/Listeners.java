@@ -27,15 +27,7 @@ public final class Listeners {
   public static boolean name(
       ApplicationEventPublisher publisher, Class<? extends ApplicationEvent> event) {
     return publisher instanceof AbstractApplicationContext context
-        && exist(context, accepts -> accepts.test(event) && !accepts.test(Unrelated.class));
-  }
-
-  private abstract static class Unrelated extends ApplicationEvent {
-    private static final long serialVersionUID = 1L;
-
-    Unrelated(Object source) {
-      super(source);
-    }
+        && exist(context, accepts -> accepts.test(event) && !accepts.test(ApplicationEvent.class));
   }
 
   /** Judges a listener by the events that it accepts. */
