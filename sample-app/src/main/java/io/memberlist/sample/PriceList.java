@@ -7,7 +7,7 @@ import org.springframework.cache.annotation.Cacheable;
 
 /**
  * Caches prices locally, with no cluster code. The property {@code
- * memberlist.cache-eviction.enabled}, which {@link DemoDefaults} sets, sends each eviction to the
+ * memberlist.cache-eviction.enabled}, which the demo sets, sends each eviction to the
  * other instances.
  */
 public class PriceList {

@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @EnableScheduling
-@ConditionalOnProperty(name = "sample.demo-nodes", havingValue = "0")
+@ConditionalOnProperty(name = "sample.demo-nodes", havingValue = "0", matchIfMissing = true)
 class ReportJob {
 
   private static final Logger log = LoggerFactory.getLogger(ReportJob.class);

@@ -1,7 +1,8 @@
-package io.memberlist.sample;
+package io.memberlist.sample.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.sample.Sample;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,14 +37,6 @@ class DemoDefaultsTest {
     assertThat(environment.getProperty("sample.demo-nodes")).isEqualTo("0");
     assertThat(environment.containsProperty("server.address")).isFalse();
     assertThat(environment.containsProperty("memberlist.bind-addr")).isFalse();
-  }
-
-  @Test
-  void aFurtherProcessOnThisMachineIsBoundToLoopbackAsWell() {
-    var environment = environment(Map.of("memberlist.join.seeds", "127.0.0.1:7946"));
-
-    assertThat(environment.getProperty("memberlist.bind-addr")).isEqualTo("127.0.0.1");
-    assertThat(environment.containsProperty("server.address")).isFalse();
   }
 
   @Test

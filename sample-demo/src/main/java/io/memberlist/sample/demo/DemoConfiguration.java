@@ -4,7 +4,6 @@ import io.memberlist.Memberlist;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.cluster.keys.KeyRotation;
 import io.memberlist.sample.PriceList;
-import io.memberlist.sample.SampleProperties;
 import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.internal.ui.Recorders;
@@ -13,6 +12,7 @@ import io.memberlist.transport.TransportFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -21,6 +21,7 @@ import org.springframework.core.env.Environment;
 /** Configures the demo nodes and their controls, unless {@code sample.demo-nodes=0}. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnDemoNodes
+@EnableConfigurationProperties(DemoProperties.class)
 class DemoConfiguration {
 
   private static final Logger log = LoggerFactory.getLogger(DemoConfiguration.class);
@@ -40,7 +41,7 @@ class DemoConfiguration {
 
   @Bean
   DemoNodes demoNodes(
-      SampleProperties properties,
+      DemoProperties properties,
       Memberlist memberlist,
       Recorders recorders,
       DemoNetwork network,
@@ -102,7 +103,7 @@ class DemoConfiguration {
   }
 
   @Bean
-  DemoGuard demoGuard(SampleProperties properties, Environment environment) {
+  DemoGuard demoGuard(DemoProperties properties, Environment environment) {
     var address = environment.getProperty("server.address", "all addresses");
     log.info(
         "Demo controls enabled, listening on {}",

@@ -1,5 +1,6 @@
-package io.memberlist.sample;
+package io.memberlist.sample.demo;
 
+import io.memberlist.sample.PriceList;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.boot.EnvironmentPostProcessor;
@@ -10,12 +11,11 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Sets the sample's default properties, all of which can be overridden. Unless seeds are
+ * Sets the demo's default properties, all of which can be overridden. Unless seeds are
  * configured, four demo nodes run in this process to form a cluster.
  *
  * <p>With demo nodes, the web server and the application's node bind to loopback. This keeps out
- * members on other hosts, which could not reach the demo nodes' loopback addresses. A node whose
- * seeds are all local also binds to loopback.
+ * members on other hosts, which could not reach the demo nodes' loopback addresses.
  */
 final class DemoDefaults implements EnvironmentPostProcessor {
 
@@ -36,18 +36,12 @@ final class DemoDefaults implements EnvironmentPostProcessor {
     if (nodes > 0) {
       defaults.put("memberlist.join.seeds", "none"); // The demo nodes join this one.
       defaults.put("server.address", LOOPBACK);
+      defaults.put("memberlist.bind-addr", LOOPBACK);
       defaults.put("memberlist.cache-eviction.enabled", true);
       defaults.put("memberlist.cache-eviction.caches", PriceList.CACHE);
       // These classes have timers for this process's demo nodes only.
       defaults.put("memberlist.advice.ignore", "DemoCommands,DemoEvents,DemoWork");
     }
-    if (nodes > 0 || !alone && seeds.get().stream().allMatch(DemoDefaults::isLocal)) {
-      defaults.put("memberlist.bind-addr", LOOPBACK);
-    }
     environment.getPropertySources().addLast(new MapPropertySource("demoDefaults", defaults));
-  }
-
-  private static boolean isLocal(String seed) {
-    return seed.strip().startsWith("127.") || seed.strip().startsWith("localhost");
   }
 }

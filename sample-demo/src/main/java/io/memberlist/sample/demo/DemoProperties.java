@@ -1,4 +1,4 @@
-package io.memberlist.sample;
+package io.memberlist.sample.demo;
 
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -11,5 +11,5 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param allowedHosts the host names, besides loopback, that requests may use while demo nodes run
  */
 @ConfigurationProperties("sample")
-public record SampleProperties(
+record DemoProperties(
     @DefaultValue("0") int demoNodes, @DefaultValue List<String> allowedHosts) {}
