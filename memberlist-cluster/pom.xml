@@ -58,7 +58,7 @@
   </dependencies>
 
   <profiles>
-    <!-- Adds memberlist-test, except in the demo build. That build omits the module, so Maven would warn of a missing POM. -->
+    <!-- Adds our test modules, except in the demo build. That build omits them, so Maven would warn of missing POMs. -->
     <profile>
       <id>tests</id>
       <activation>
@@ -70,6 +70,12 @@
         <dependency>
           <groupId>io.memberlist</groupId>
           <artifactId>memberlist-test</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.memberlist</groupId>
+          <artifactId>memberlist-campaigns</artifactId>
+          <version>${project.version}</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

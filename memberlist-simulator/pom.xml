@@ -10,7 +10,7 @@
 
   <artifactId>memberlist-simulator</artifactId>
   <name>Memberlist: simulator</name>
-  <description>Whole clusters in virtual time on a virtual network, with faults, invariant checkers and experiments.</description>
+  <description>Whole clusters in virtual time on a virtual network, with faults.</description>
 
   <properties>
     <module.name>io.memberlist.simulator</module.name>

@@ -15,6 +15,7 @@
   <properties>
     <module.name>io.memberlist.sample.demo</module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencies>

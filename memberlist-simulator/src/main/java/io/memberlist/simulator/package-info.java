@@ -5,8 +5,7 @@
  * <p>Start at {@link io.memberlist.simulator.SimCluster}.
  *
  * <p>A {@link io.memberlist.simulator.SimClusterBuilder} sets up the cluster and the {@link
- * io.memberlist.simulator.Variant} of the protocol. An {@link io.memberlist.simulator.EventLog}
- * writes down a run, and a run that breaks an invariant ends with a {@link
+ * io.memberlist.simulator.Variant} of the protocol. A run that fails ends with a {@link
  * io.memberlist.simulator.SimulationFailure}.
  */
 @NullMarked

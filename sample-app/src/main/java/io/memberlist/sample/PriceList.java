@@ -7,8 +7,8 @@ import org.springframework.cache.annotation.Cacheable;
 
 /**
  * Caches prices locally, with no cluster code. The property {@code
- * memberlist.cache-eviction.enabled}, which the demo sets, sends each eviction to the
- * other instances.
+ * memberlist.cache-eviction.enabled}, which the demo sets, sends each eviction to the other
+ * instances.
  */
 public class PriceList {
 

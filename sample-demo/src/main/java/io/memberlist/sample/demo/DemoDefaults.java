@@ -11,8 +11,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Sets the demo's default properties, all of which can be overridden. Unless seeds are
- * configured, four demo nodes run in this process to form a cluster.
+ * Sets the demo's default properties, all of which can be overridden. Unless seeds are configured,
+ * four demo nodes run in this process to form a cluster.
  *
  * <p>With demo nodes, the web server and the application's node bind to loopback. This keeps out
  * members on other hosts, which could not reach the demo nodes' loopback addresses.

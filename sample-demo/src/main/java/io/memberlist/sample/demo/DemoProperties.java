@@ -11,5 +11,4 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param allowedHosts the host names, besides loopback, that requests may use while demo nodes run
  */
 @ConfigurationProperties("sample")
-record DemoProperties(
-    @DefaultValue("0") int demoNodes, @DefaultValue List<String> allowedHosts) {}
+record DemoProperties(@DefaultValue("0") int demoNodes, @DefaultValue List<String> allowedHosts) {}

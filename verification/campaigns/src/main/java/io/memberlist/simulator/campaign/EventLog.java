@@ -1,8 +1,9 @@
-package io.memberlist.simulator;
+package io.memberlist.simulator.campaign;
 
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.log.LogEvent;
 import io.memberlist.internal.wire.NodeAddress;
+import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.network.NetworkObserver;
 import io.memberlist.simulator.network.StreamFailure;
 import io.memberlist.simulator.node.NodeObserver;

@@ -1,6 +1,5 @@
 package io.memberlist.simulator.campaign;
 
-import io.memberlist.simulator.EventLog;
 import io.memberlist.simulator.SimCluster;
 import io.memberlist.simulator.SimulationFailure;
 import io.memberlist.simulator.Variant;
