@@ -2,8 +2,12 @@ package io.memberlist.spring;
 
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,8 +19,12 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.spi.JsonMapping;
 import io.memberlist.spring.internal.ui.UiHub;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,6 +34,8 @@ class ArchitectureTest {
 
   private static final String ROOT = "io.memberlist.spring.";
 
+  private static final Path INTERNAL = Path.of("src/main/java/io/memberlist/spring/internal");
+
   private static final JavaClasses SPRING_MODULES =
       new ClassFileImporter()
           .importUrls(
@@ -34,30 +44,29 @@ class ArchitectureTest {
                   .toList());
 
   private static final List<String> API =
-      List.of(
-          "event",
-          "cluster",
-          "request",
-          "observation",
-          "discovery",
-          "autoconfigure",
-          "autoconfigure.jdbc");
+      List.of("event", "cluster", "request", "observation", "discovery", "autoconfigure");
 
   private static final List<String> SHARED =
       List.of(
-          "internal",
           "internal.aot",
+          "internal.beans",
           "internal.boot3",
           "internal.codec",
           "internal.config",
+          "internal.instances",
           "internal.json",
           "internal.relay",
+          "internal.scheduling",
           "internal.spi",
           "internal.status",
+          "internal.telemetry",
           "internal.transaction",
           "internal.ui");
 
-  /** The floors from the bottom to the top. The empty one stands for all other packages. */
+  /**
+   * The floors from the bottom to the top, each package with its sub-packages. The empty floor
+   * stands for all other packages.
+   */
   private static final List<List<String>> FLOORS =
       List.of(
           API,
@@ -149,7 +158,7 @@ class ArchitectureTest {
         usable.addAll(packages);
       }
       for (var name : packages) {
-        rule = rule.layer(name).definedBy(ROOT + name);
+        rule = rule.layer(name).definedBy(ROOT + name + "..");
       }
       for (var name : packages) {
         rule = rule.whereLayer(name).mayOnlyAccessLayers(usable.toArray(String[]::new));
@@ -157,7 +166,7 @@ class ArchitectureTest {
       below.addAll(packages);
     }
     rule.ignoreDependency(ENTRY, alwaysTrue())
-        .ensureAllClassesAreContainedInArchitecture()
+        .ensureAllClassesAreContainedInArchitectureIgnoring(name(ROOT + "internal.package-info"))
         .check(SPRING_MODULES);
   }
 
@@ -168,6 +177,27 @@ class ArchitectureTest {
         .filter(name -> name.matches("internal\\.\\w+"))
         .filter(name -> FLOORS.stream().noneMatch(floor -> floor.contains(name)))
         .toList();
+  }
+
+  @Test
+  void noClassLiesLooseInInternal() throws IOException {
+    assertThat(internalFilesByPackage().get(INTERNAL)).containsExactly("package-info.java");
+  }
+
+  @Test
+  void noInternalPackageHasMoreThan35Files() throws IOException {
+    assertThat(internalFilesByPackage())
+        .allSatisfy((folder, files) -> assertThat(files).as("%s", folder).hasSizeLessThan(36));
+  }
+
+  private static Map<Path, List<String>> internalFilesByPackage() throws IOException {
+    try (var files = Files.walk(INTERNAL)) {
+      return files
+          .filter(file -> file.toString().endsWith(".java"))
+          .collect(
+              groupingBy(
+                  Path::getParent, mapping(file -> file.getFileName().toString(), toList())));
+    }
   }
 
   @Test

@@ -26,8 +26,8 @@ class LinkageTest {
       List.of(
           "internal.cache.MemberlistCacheEvictionAutoConfiguration$Caches$Meters ",
           "internal.actuate.MemberlistHealth",
-          "internal.node.HealthGroups$Boot4 ",
-          "internal.node.TestPauseListener ",
+          "internal.node.tags.HealthGroups$Boot4 ",
+          "internal.node.lifecycle.TestPauseListener ",
           "test.PausedClusterListener ");
 
   private static final List<String> ONLY_ON_BOOT_3 = List.of("internal.boot3.");

@@ -1,6 +1,6 @@
 package io.memberlist.spring.test;
 
-import io.memberlist.spring.internal.node.MemberlistEventPublisher;
+import io.memberlist.spring.internal.node.events.MemberlistEventPublisher;
 import io.memberlist.test.VirtualNode;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;

@@ -6,7 +6,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.SeedProvider;
-import io.memberlist.spring.internal.node.Seeds;
+import io.memberlist.spring.internal.node.join.Seeds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

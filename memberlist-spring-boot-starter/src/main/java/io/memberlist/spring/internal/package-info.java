@@ -1,4 +1,4 @@
-/** Shared by the starter's packages. Not API: anything here may change in any release. */
+/** The starter's features and their parts. Not API: anything here may change in any release. */
 @NullMarked
 package io.memberlist.spring.internal;
 

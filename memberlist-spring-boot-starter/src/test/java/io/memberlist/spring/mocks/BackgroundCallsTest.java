@@ -7,8 +7,8 @@ import static org.mockito.Mockito.mock;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.event.NodeUpdatedEvent;
-import io.memberlist.spring.internal.node.MemberlistEventPublisher;
 import io.memberlist.spring.internal.node.NodeDecorator;
+import io.memberlist.spring.internal.node.events.MemberlistEventPublisher;
 import io.memberlist.spring.test.TestApplication;
 import java.time.Duration;
 import java.util.List;

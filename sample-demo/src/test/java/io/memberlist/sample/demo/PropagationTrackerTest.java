@@ -6,7 +6,7 @@ import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
-import io.memberlist.spring.internal.node.JoinStatus;
+import io.memberlist.spring.internal.node.join.JoinStatus;
 import io.memberlist.spring.internal.ui.ClusterViews;
 import io.memberlist.spring.internal.ui.PageHead;
 import io.memberlist.spring.internal.ui.Recorders;

@@ -7,7 +7,7 @@ import io.memberlist.internal.net.FormerMember;
 import io.memberlist.internal.text.SettingText;
 import io.memberlist.join.PeersFile;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.internal.node.Seeds;
+import io.memberlist.spring.internal.node.join.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

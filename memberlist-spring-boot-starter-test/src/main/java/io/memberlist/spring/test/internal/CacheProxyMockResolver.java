@@ -1,6 +1,6 @@
 package io.memberlist.spring.test.internal;
 
-import io.memberlist.spring.internal.cache.Intercepted;
+import io.memberlist.spring.internal.cache.proxies.Intercepted;
 import org.mockito.Mockito;
 import org.mockito.plugins.MockResolver;
 

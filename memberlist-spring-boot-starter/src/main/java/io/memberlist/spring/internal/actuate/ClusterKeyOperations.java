@@ -6,7 +6,7 @@ import io.memberlist.cluster.keys.KeyRotation;
 import io.memberlist.cluster.keys.KeyRotationException;
 import io.memberlist.spring.internal.actuate.OperationDescriptors.KeyChange;
 import io.memberlist.spring.internal.actuate.OperationDescriptors.Obstacles;
-import io.memberlist.spring.internal.node.JoinBoard;
+import io.memberlist.spring.internal.node.join.JoinBoard;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

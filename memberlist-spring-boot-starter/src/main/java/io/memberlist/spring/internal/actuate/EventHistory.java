@@ -2,7 +2,7 @@ package io.memberlist.spring.internal.actuate;
 
 import io.memberlist.spring.event.MemberlistEvent;
 import io.memberlist.spring.event.MessageReceivedEvent;
-import io.memberlist.spring.internal.OwnListener;
+import io.memberlist.spring.internal.beans.OwnListener;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

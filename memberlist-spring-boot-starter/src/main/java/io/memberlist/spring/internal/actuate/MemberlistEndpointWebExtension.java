@@ -1,8 +1,8 @@
 package io.memberlist.spring.internal.actuate;
 
 import io.memberlist.Memberlist;
-import io.memberlist.spring.internal.node.JoinBoard;
-import io.memberlist.spring.internal.node.Seeds;
+import io.memberlist.spring.internal.node.join.JoinBoard;
+import io.memberlist.spring.internal.node.join.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,7 +2,7 @@ package io.memberlist.spring.internal.actuate;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.internal.ConditionalOnNotInherited;
+import io.memberlist.spring.internal.config.conditions.ConditionalOnNotInherited;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

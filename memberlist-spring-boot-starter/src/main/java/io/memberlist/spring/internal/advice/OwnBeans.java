@@ -1,6 +1,6 @@
 package io.memberlist.spring.internal.advice;
 
-import io.memberlist.spring.internal.BeanClasses;
+import io.memberlist.spring.internal.beans.BeanClasses;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;

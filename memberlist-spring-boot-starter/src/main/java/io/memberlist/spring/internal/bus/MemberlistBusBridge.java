@@ -3,7 +3,7 @@ package io.memberlist.spring.internal.bus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.memberlist.Memberlist;
-import io.memberlist.spring.internal.NodeUser;
+import io.memberlist.spring.internal.node.access.NodeUser;
 import io.memberlist.spring.internal.relay.Losses;
 import io.memberlist.spring.internal.relay.RelayChannel;
 import io.memberlist.spring.internal.status.FeatureStatus;

@@ -3,8 +3,8 @@ package io.memberlist.spring.internal.cache;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.cluster.internal.eviction.EvictionPeers;
-import io.memberlist.spring.internal.ApplicationInstances;
-import io.memberlist.spring.internal.ServiceTags;
+import io.memberlist.spring.internal.instances.ApplicationInstances;
+import io.memberlist.spring.internal.instances.ServiceTags;
 import java.util.Optional;
 
 /**

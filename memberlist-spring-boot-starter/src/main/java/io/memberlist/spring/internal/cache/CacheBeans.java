@@ -1,5 +1,11 @@
 package io.memberlist.spring.internal.cache;
 
+import io.memberlist.spring.internal.cache.proxies.HiddenMethods;
+import io.memberlist.spring.internal.cache.proxies.Intercepted;
+import io.memberlist.spring.internal.cache.proxies.Proxies;
+import io.memberlist.spring.internal.cache.proxies.ProxyLimits;
+import io.memberlist.spring.internal.cache.shared.CacheNames;
+import io.memberlist.spring.internal.cache.shared.SharedCaches;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -8,13 +8,20 @@ import io.memberlist.cluster.internal.eviction.EvictionChannel;
 import io.memberlist.cluster.internal.eviction.EvictionSender;
 import io.memberlist.cluster.internal.eviction.Reloading;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
-import io.memberlist.spring.internal.NodeUser;
+import io.memberlist.spring.internal.cache.hibernate.SecondLevel;
+import io.memberlist.spring.internal.cache.shared.CacheAnnotations;
+import io.memberlist.spring.internal.cache.shared.CacheNames;
+import io.memberlist.spring.internal.cache.shared.LiveCaches;
+import io.memberlist.spring.internal.cache.shared.SharedCache;
+import io.memberlist.spring.internal.cache.shared.SharedCaches;
+import io.memberlist.spring.internal.cache.stores.Stores;
 import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.config.NameLists;
 import io.memberlist.spring.internal.events.ClusterEventCounts;
 import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
 import io.memberlist.spring.internal.events.ClusterEvents;
-import io.memberlist.spring.internal.node.Identity;
+import io.memberlist.spring.internal.node.access.NodeUser;
+import io.memberlist.spring.internal.node.tags.Identity;
 import io.memberlist.spring.internal.status.CacheStatus;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.internal.transaction.CommitRepeats;
@@ -55,7 +62,7 @@ import org.springframework.core.Ordered;
 
 /**
  * Proxies the cache managers and shared caches, to repeat their evictions on the other members.
- * {@link Copies} says which puts count. Within a transaction the eviction is sent at its end, so
+ * {@code Copies} says which puts count. Within a transaction the eviction is sent at its end, so
  * that the others cannot reload the old value. Within a reactive transaction it is sent at once and
  * again after the commit.
  *

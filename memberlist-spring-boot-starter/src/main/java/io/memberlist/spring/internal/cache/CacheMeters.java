@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.cache;
 
 import io.memberlist.channel.Gap;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
+import io.memberlist.spring.internal.cache.shared.SharedCache;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.cache;
 
+import io.memberlist.spring.internal.cache.proxies.Intercepted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.ExecutableMode;

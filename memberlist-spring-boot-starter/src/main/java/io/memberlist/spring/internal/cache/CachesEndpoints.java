@@ -1,5 +1,7 @@
 package io.memberlist.spring.internal.cache;
 
+import io.memberlist.spring.internal.cache.shared.SharedCaches;
+import io.memberlist.spring.internal.cache.stores.CacheManagers;
 import java.util.Set;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.framework.ProxyFactory;

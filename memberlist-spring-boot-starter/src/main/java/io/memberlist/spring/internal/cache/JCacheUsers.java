@@ -1,6 +1,10 @@
 package io.memberlist.spring.internal.cache;
 
-import io.memberlist.spring.internal.BeanClasses;
+import io.memberlist.spring.internal.beans.BeanClasses;
+import io.memberlist.spring.internal.cache.hibernate.SecondLevel;
+import io.memberlist.spring.internal.cache.shared.CacheNames;
+import io.memberlist.spring.internal.cache.shared.SharedCaches;
+import io.memberlist.spring.internal.cache.stores.Store;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;

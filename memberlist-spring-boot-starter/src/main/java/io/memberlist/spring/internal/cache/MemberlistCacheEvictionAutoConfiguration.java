@@ -2,10 +2,10 @@ package io.memberlist.spring.internal.cache;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
-import io.memberlist.spring.internal.ConditionalOnNotInherited;
-import io.memberlist.spring.internal.ConditionalOnSwitch;
-import io.memberlist.spring.internal.InvalidMemberlistPropertyException;
-import io.memberlist.spring.internal.PropertyViolations;
+import io.memberlist.spring.internal.config.checks.InvalidMemberlistPropertyException;
+import io.memberlist.spring.internal.config.checks.PropertyViolations;
+import io.memberlist.spring.internal.config.conditions.ConditionalOnNotInherited;
+import io.memberlist.spring.internal.config.conditions.ConditionalOnSwitch;
 import io.memberlist.spring.internal.events.MemberlistClusterEventsAutoConfiguration;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;

@@ -1,7 +1,7 @@
 package io.memberlist.spring.internal.cache;
 
 import io.memberlist.ConfigException.Violation;
-import io.memberlist.spring.internal.CheckedProperties;
+import io.memberlist.spring.internal.config.checks.CheckedProperties;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

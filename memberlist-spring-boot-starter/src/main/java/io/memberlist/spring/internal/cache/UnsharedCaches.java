@@ -1,5 +1,10 @@
 package io.memberlist.spring.internal.cache;
 
+import io.memberlist.spring.internal.cache.hibernate.SecondLevel;
+import io.memberlist.spring.internal.cache.shared.CacheNames;
+import io.memberlist.spring.internal.cache.shared.SharedCaches;
+import io.memberlist.spring.internal.cache.stores.CacheManagers;
+import io.memberlist.spring.internal.cache.stores.Stores;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.memberlist.Keyring;
 import io.memberlist.internal.text.SettingText;
 import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
-import io.memberlist.spring.internal.InvalidMemberlistKeyException;
+import io.memberlist.spring.internal.config.checks.InvalidMemberlistKeyException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

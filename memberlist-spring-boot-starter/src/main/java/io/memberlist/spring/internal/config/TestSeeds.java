@@ -2,7 +2,6 @@ package io.memberlist.spring.internal.config;
 
 import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.SeedProvider;
-import io.memberlist.spring.internal.TestMode;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

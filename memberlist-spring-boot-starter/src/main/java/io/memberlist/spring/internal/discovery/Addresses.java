@@ -1,7 +1,7 @@
 package io.memberlist.spring.internal.discovery;
 
 import io.memberlist.Node;
-import io.memberlist.spring.internal.ServiceTags;
+import io.memberlist.spring.internal.instances.ServiceTags;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;

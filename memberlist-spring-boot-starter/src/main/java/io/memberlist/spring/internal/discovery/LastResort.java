@@ -1,6 +1,6 @@
 package io.memberlist.spring.internal.discovery;
 
-import io.memberlist.spring.internal.Durations;
+import io.memberlist.spring.internal.config.checks.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,8 +2,8 @@ package io.memberlist.spring.internal.discovery;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
-import io.memberlist.spring.internal.node.AnnouncedTags;
-import io.memberlist.spring.internal.node.ServiceAnnouncement;
+import io.memberlist.spring.internal.node.tags.AnnouncedTags;
+import io.memberlist.spring.internal.node.tags.ServiceAnnouncement;
 import java.util.Objects;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;

@@ -1,7 +1,7 @@
 package io.memberlist.spring.internal.discovery;
 
 import io.memberlist.Memberlist;
-import io.memberlist.spring.internal.node.MemberlistDiscoveryProperties;
+import io.memberlist.spring.internal.node.tags.MemberlistDiscoveryProperties;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

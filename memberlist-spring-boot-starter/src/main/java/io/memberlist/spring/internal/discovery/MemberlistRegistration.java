@@ -2,9 +2,9 @@ package io.memberlist.spring.internal.discovery;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.memberlist.Memberlist;
-import io.memberlist.spring.internal.ServiceTags;
-import io.memberlist.spring.internal.node.AnnouncedTags;
-import io.memberlist.spring.internal.node.ServiceAnnouncement;
+import io.memberlist.spring.internal.instances.ServiceTags;
+import io.memberlist.spring.internal.node.tags.AnnouncedTags;
+import io.memberlist.spring.internal.node.tags.ServiceAnnouncement;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;

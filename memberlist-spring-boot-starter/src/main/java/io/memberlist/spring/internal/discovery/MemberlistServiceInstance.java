@@ -2,7 +2,7 @@ package io.memberlist.spring.internal.discovery;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.memberlist.Node;
-import io.memberlist.spring.internal.ServiceTags;
+import io.memberlist.spring.internal.instances.ServiceTags;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.memberlist.spring.internal.discovery;
 
-import io.memberlist.spring.internal.ServiceTags;
+import io.memberlist.spring.internal.instances.ServiceTags;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.memberlist.spring.internal.discovery;
 
-import io.memberlist.spring.internal.node.MemberlistDiscoveryProperties;
+import io.memberlist.spring.internal.node.tags.MemberlistDiscoveryProperties;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

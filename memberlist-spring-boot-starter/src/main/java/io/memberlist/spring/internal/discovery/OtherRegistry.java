@@ -1,6 +1,6 @@
 package io.memberlist.spring.internal.discovery;
 
-import io.memberlist.spring.internal.node.ServiceAnnouncement;
+import io.memberlist.spring.internal.node.tags.ServiceAnnouncement;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;

@@ -4,7 +4,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.internal.node.WrappedNodes;
-import io.memberlist.spring.internal.ServiceTags;
+import io.memberlist.spring.internal.instances.ServiceTags;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

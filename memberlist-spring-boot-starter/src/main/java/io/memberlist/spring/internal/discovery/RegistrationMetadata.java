@@ -1,7 +1,7 @@
 package io.memberlist.spring.internal.discovery;
 
 import io.memberlist.spring.autoconfigure.NodeTags;
-import io.memberlist.spring.internal.node.AnnouncedTags;
+import io.memberlist.spring.internal.node.tags.AnnouncedTags;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Iterator;

@@ -2,9 +2,9 @@ package io.memberlist.spring.internal.discovery;
 
 import io.memberlist.Memberlist;
 import io.memberlist.NodeMetadataException;
-import io.memberlist.spring.internal.node.AnnouncedTags;
-import io.memberlist.spring.internal.node.MemberlistDiscoveryProperties;
-import io.memberlist.spring.internal.node.ServiceAnnouncement;
+import io.memberlist.spring.internal.node.tags.AnnouncedTags;
+import io.memberlist.spring.internal.node.tags.MemberlistDiscoveryProperties;
+import io.memberlist.spring.internal.node.tags.ServiceAnnouncement;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -2,7 +2,7 @@ package io.memberlist.spring.internal.discovery;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
-import io.memberlist.spring.internal.ServiceTags;
+import io.memberlist.spring.internal.instances.ServiceTags;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

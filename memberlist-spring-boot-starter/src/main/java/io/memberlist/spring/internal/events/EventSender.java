@@ -1,8 +1,8 @@
 package io.memberlist.spring.internal.events;
 
 import io.memberlist.Memberlist;
-import io.memberlist.spring.internal.Traces;
 import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
+import io.memberlist.spring.internal.telemetry.Traces;
 import io.micrometer.observation.Observation;
 import org.jspecify.annotations.Nullable;
 

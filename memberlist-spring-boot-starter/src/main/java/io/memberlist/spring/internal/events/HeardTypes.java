@@ -3,7 +3,7 @@ package io.memberlist.spring.internal.events;
 import io.memberlist.spring.cluster.ClusterEvent;
 import io.memberlist.spring.cluster.ReceivedClusterEvent;
 import io.memberlist.spring.event.MemberlistEvent;
-import io.memberlist.spring.internal.BeanClasses;
+import io.memberlist.spring.internal.beans.BeanClasses;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package io.memberlist.spring.internal.events;
 import io.memberlist.Memberlist;
 import io.memberlist.channel.Audience;
 import io.memberlist.channel.Channel;
-import io.memberlist.spring.internal.ApplicationInstances;
-import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
+import io.memberlist.spring.internal.instances.ApplicationInstances;
+import io.memberlist.spring.internal.instances.ServiceTags;
 import java.time.Duration;
 import java.util.List;
 

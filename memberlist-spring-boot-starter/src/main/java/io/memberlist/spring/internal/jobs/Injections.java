@@ -1,7 +1,7 @@
 package io.memberlist.spring.internal.jobs;
 
 import io.memberlist.spring.cluster.MemberlistCoordinator;
-import io.memberlist.spring.internal.LazyBeans;
+import io.memberlist.spring.internal.beans.LazyBeans;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 

@@ -2,7 +2,7 @@ package io.memberlist.spring.internal.jobs;
 
 import io.memberlist.Memberlist;
 import io.memberlist.cluster.internal.coordinator.Election;
-import io.memberlist.spring.internal.FeatureMeters;
+import io.memberlist.spring.internal.telemetry.FeatureMeters;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,8 +1,8 @@
 package io.memberlist.spring.internal.jobs;
 
 import io.memberlist.ConfigException.Violation;
-import io.memberlist.spring.internal.CheckedProperties;
-import io.memberlist.spring.internal.PropertyViolations;
+import io.memberlist.spring.internal.config.checks.CheckedProperties;
+import io.memberlist.spring.internal.config.checks.PropertyViolations;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;

@@ -1,8 +1,8 @@
 package io.memberlist.spring.internal.jobs;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.internal.node.ConditionalOnFeatureNode;
-import io.memberlist.spring.internal.node.FeatureNode;
+import io.memberlist.spring.internal.node.access.ConditionalOnFeatureNode;
+import io.memberlist.spring.internal.node.access.FeatureNode;
 import java.util.List;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

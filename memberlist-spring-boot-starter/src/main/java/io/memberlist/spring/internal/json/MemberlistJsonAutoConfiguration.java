@@ -1,8 +1,8 @@
 package io.memberlist.spring.internal.json;
 
-import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.boot3.Jackson2Converters;
 import io.memberlist.spring.internal.boot3.Jackson2MapperPostProcessor;
+import io.memberlist.spring.internal.config.conditions.ConditionalOnSwitch;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

@@ -2,8 +2,10 @@ package io.memberlist.spring.internal.node;
 
 import io.memberlist.cluster.keys.KeyRotation;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.config.KeyringFile;
+import io.memberlist.spring.internal.config.conditions.ConditionalOnSwitch;
+import io.memberlist.spring.internal.node.access.ConditionalOnFeatureNode;
+import io.memberlist.spring.internal.node.access.FeatureNode;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;

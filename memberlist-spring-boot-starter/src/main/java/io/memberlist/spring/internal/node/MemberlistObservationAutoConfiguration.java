@@ -1,7 +1,8 @@
 package io.memberlist.spring.internal.node;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.internal.ConditionalOnNotInherited;
+import io.memberlist.spring.internal.config.conditions.ConditionalOnNotInherited;
+import io.memberlist.spring.internal.node.join.JoinBoard;
 import io.micrometer.observation.ObservationRegistry;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;

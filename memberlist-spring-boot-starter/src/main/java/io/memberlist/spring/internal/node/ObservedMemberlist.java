@@ -12,6 +12,7 @@ import io.memberlist.TrafficObserver;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.metrics.Statistics;
+import io.memberlist.spring.internal.node.join.JoinBoard;
 import io.memberlist.spring.observation.JoinObservation;
 import io.memberlist.spring.observation.LeaveObservation;
 import io.memberlist.spring.observation.MemberlistObservation;

@@ -3,7 +3,7 @@ package io.memberlist.spring.internal.node;
 import io.memberlist.internal.UntrustedText;
 import io.memberlist.internal.net.MachineAddress;
 import io.memberlist.spring.event.NodeJoinedEvent;
-import io.memberlist.spring.internal.OwnListener;
+import io.memberlist.spring.internal.beans.OwnListener;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -3,7 +3,7 @@ package io.memberlist.spring.internal.overview;
 import io.memberlist.Config;
 import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
-import io.memberlist.spring.internal.Durations;
+import io.memberlist.spring.internal.config.checks.Durations;
 import io.memberlist.spring.internal.jobs.MemberlistCoordinatorProperties;
 import io.memberlist.spring.internal.ownership.MemberlistOwnershipProperties;
 import io.memberlist.spring.internal.status.FeatureStatus;

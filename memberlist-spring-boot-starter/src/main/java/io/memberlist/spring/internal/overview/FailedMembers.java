@@ -3,7 +3,7 @@ package io.memberlist.spring.internal.overview;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
-import io.memberlist.spring.internal.ApplicationInstances;
+import io.memberlist.spring.internal.instances.ApplicationInstances;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import io.memberlist.Node;
 import io.memberlist.Problem;
 import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
-import io.memberlist.spring.internal.node.MemberlistEventPublisher;
+import io.memberlist.spring.internal.node.events.MemberlistEventPublisher;
 import io.memberlist.spring.internal.overview.InstanceReport.Owner;
 import io.memberlist.spring.internal.overview.InstanceReport.Trouble;
 import io.memberlist.spring.internal.status.CacheStatus;

@@ -1,10 +1,10 @@
 package io.memberlist.spring.internal.overview;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.cache.UnsharedCaches;
-import io.memberlist.spring.internal.node.ConditionalOnFeatureNode;
-import io.memberlist.spring.internal.node.FeatureNode;
+import io.memberlist.spring.internal.config.conditions.ConditionalOnSwitch;
+import io.memberlist.spring.internal.node.access.ConditionalOnFeatureNode;
+import io.memberlist.spring.internal.node.access.FeatureNode;
 import io.memberlist.spring.internal.ownership.NodeOwnership;
 import io.memberlist.spring.internal.ui.OverviewSource;
 import io.memberlist.spring.internal.ui.UiHub;

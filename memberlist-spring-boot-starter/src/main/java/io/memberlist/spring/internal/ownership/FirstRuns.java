@@ -1,7 +1,7 @@
 package io.memberlist.spring.internal.ownership;
 
-import io.memberlist.spring.internal.RoutedTasks;
-import io.memberlist.spring.internal.WatchedFuture;
+import io.memberlist.spring.internal.scheduling.RoutedTasks;
+import io.memberlist.spring.internal.scheduling.WatchedFuture;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

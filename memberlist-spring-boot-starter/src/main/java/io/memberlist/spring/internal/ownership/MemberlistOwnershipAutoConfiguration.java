@@ -2,11 +2,11 @@ package io.memberlist.spring.internal.ownership;
 
 import io.memberlist.cluster.Ownership;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.internal.ConditionalOnSwitch;
-import io.memberlist.spring.internal.NodeUser;
-import io.memberlist.spring.internal.node.ConditionalOnFeatureNode;
-import io.memberlist.spring.internal.node.FeatureNode;
-import io.memberlist.spring.internal.node.InstanceState;
+import io.memberlist.spring.internal.config.conditions.ConditionalOnSwitch;
+import io.memberlist.spring.internal.node.access.ConditionalOnFeatureNode;
+import io.memberlist.spring.internal.node.access.FeatureNode;
+import io.memberlist.spring.internal.node.access.NodeUser;
+import io.memberlist.spring.internal.node.tags.InstanceState;
 import io.memberlist.spring.internal.ui.ShardTable;
 import io.memberlist.spring.internal.ui.UiHub;
 import org.springframework.beans.factory.SmartInitializingSingleton;

@@ -1,8 +1,8 @@
 package io.memberlist.spring.internal.ownership;
 
-import io.memberlist.spring.internal.Durations;
-import io.memberlist.spring.internal.InvalidMemberlistPropertyException;
-import io.memberlist.spring.internal.PropertyViolations;
+import io.memberlist.spring.internal.config.checks.Durations;
+import io.memberlist.spring.internal.config.checks.InvalidMemberlistPropertyException;
+import io.memberlist.spring.internal.config.checks.PropertyViolations;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;

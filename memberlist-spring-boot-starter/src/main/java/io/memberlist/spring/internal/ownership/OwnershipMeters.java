@@ -1,7 +1,7 @@
 package io.memberlist.spring.internal.ownership;
 
 import io.memberlist.cluster.ManagedOwnership;
-import io.memberlist.spring.internal.FeatureMeters;
+import io.memberlist.spring.internal.telemetry.FeatureMeters;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;

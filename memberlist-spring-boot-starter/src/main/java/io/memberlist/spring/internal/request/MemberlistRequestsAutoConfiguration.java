@@ -1,9 +1,9 @@
 package io.memberlist.spring.internal.request;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.internal.NodeUser;
-import io.memberlist.spring.internal.node.ConditionalOnFeatureNode;
-import io.memberlist.spring.internal.node.FeatureNode;
+import io.memberlist.spring.internal.node.access.ConditionalOnFeatureNode;
+import io.memberlist.spring.internal.node.access.FeatureNode;
+import io.memberlist.spring.internal.node.access.NodeUser;
 import io.memberlist.spring.request.ClusterRequestHandler;
 import io.memberlist.spring.request.ClusterRequests;
 import org.springframework.beans.factory.SmartInitializingSingleton;

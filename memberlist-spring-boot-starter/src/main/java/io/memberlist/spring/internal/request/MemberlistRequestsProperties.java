@@ -1,9 +1,9 @@
 package io.memberlist.spring.internal.request;
 
 import io.memberlist.cluster.request.RequestLimits;
-import io.memberlist.spring.internal.Durations;
-import io.memberlist.spring.internal.InvalidMemberlistPropertyException;
-import io.memberlist.spring.internal.PropertyViolations;
+import io.memberlist.spring.internal.config.checks.Durations;
+import io.memberlist.spring.internal.config.checks.InvalidMemberlistPropertyException;
+import io.memberlist.spring.internal.config.checks.PropertyViolations;
 import java.time.Duration;
 import java.util.Map;
 import org.springframework.boot.context.properties.ConfigurationProperties;

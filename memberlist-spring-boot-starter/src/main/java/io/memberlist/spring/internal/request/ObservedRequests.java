@@ -1,7 +1,7 @@
 package io.memberlist.spring.internal.request;
 
 import io.memberlist.cluster.internal.request.RequestTracing;
-import io.memberlist.spring.internal.Traces;
+import io.memberlist.spring.internal.telemetry.Traces;
 import io.micrometer.observation.Observation;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;

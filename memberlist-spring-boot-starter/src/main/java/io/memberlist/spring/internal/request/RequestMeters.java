@@ -2,7 +2,7 @@ package io.memberlist.spring.internal.request;
 
 import io.memberlist.cluster.request.Requests;
 import io.memberlist.cluster.request.Requests.Counter;
-import io.memberlist.spring.internal.FeatureMeters;
+import io.memberlist.spring.internal.telemetry.FeatureMeters;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Meter;
 import java.util.Arrays;

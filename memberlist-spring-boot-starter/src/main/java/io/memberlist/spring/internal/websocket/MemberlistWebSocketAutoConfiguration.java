@@ -2,10 +2,10 @@ package io.memberlist.spring.internal.websocket;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
-import io.memberlist.spring.internal.ConditionalOnSwitch;
 import io.memberlist.spring.internal.aot.FrozenSettings;
-import io.memberlist.spring.internal.node.ConditionalOnFeatureNode;
-import io.memberlist.spring.internal.node.Identity;
+import io.memberlist.spring.internal.config.conditions.ConditionalOnSwitch;
+import io.memberlist.spring.internal.node.access.ConditionalOnFeatureNode;
+import io.memberlist.spring.internal.node.tags.Identity;
 import io.memberlist.spring.internal.relay.LossMeters;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;

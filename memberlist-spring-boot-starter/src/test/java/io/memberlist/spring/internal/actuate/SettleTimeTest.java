@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
-import io.memberlist.spring.internal.node.JoinBoard;
+import io.memberlist.spring.internal.node.join.JoinBoard;
 import io.memberlist.spring.test.Peers;
 import java.time.Duration;
 import java.time.Instant;

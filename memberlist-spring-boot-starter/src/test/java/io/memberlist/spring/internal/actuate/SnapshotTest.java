@@ -8,7 +8,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
-import io.memberlist.spring.internal.node.JoinBoard;
+import io.memberlist.spring.internal.node.join.JoinBoard;
 import io.memberlist.spring.test.Peers;
 import java.lang.reflect.Proxy;
 import java.time.Duration;

@@ -10,7 +10,7 @@ import io.memberlist.spring.internal.actuate.EventDescriptor;
 import io.memberlist.spring.internal.actuate.MemberDescriptor;
 import io.memberlist.spring.internal.actuate.MemberlistDescriptor;
 import io.memberlist.spring.internal.actuate.OperationDescriptors;
-import io.memberlist.spring.internal.cache.Intercepted;
+import io.memberlist.spring.internal.cache.proxies.Intercepted;
 import io.memberlist.spring.test.AotBuild;
 import java.net.URL;
 import java.net.URLClassLoader;

@@ -9,6 +9,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.EvictionSender;
 import io.memberlist.cluster.internal.eviction.KeyText;
+import io.memberlist.spring.internal.cache.shared.LiveCaches;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -19,11 +20,11 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /** Stands in for the channel of evictions, so that a test sends and receives on its own thread. */
-final class Evictions {
+public final class Evictions {
 
   private Evictions() {}
 
-  static Eviction ofText(String cache, String key) {
+  public static Eviction ofText(String cache, String key) {
     return new Eviction(cache, new KeyText("text", key));
   }
 
@@ -31,7 +32,8 @@ final class Evictions {
    * Shares these caches of a context whose node never starts, and notes what it sends, without
    * digests.
    */
-  static void share(GenericApplicationContext context, Set<String> caches, List<Object> sent) {
+  public static void share(
+      GenericApplicationContext context, Set<String> caches, List<Object> sent) {
     var outbox = mock(EvictionSender.class);
     doAnswer(call -> sent.add(call.<Eviction>getArgument(0).sparing(Eviction.NO_DIGEST)))
         .when(outbox)
@@ -67,7 +69,7 @@ final class Evictions {
   }
 
   /** Applies an eviction as if another member had sent it. */
-  static void receive(ApplicationContext context, Eviction eviction) {
+  public static void receive(ApplicationContext context, Eviction eviction) {
     var caches = cachesOf(context);
     if (eviction.key() == null) {
       caches.clear(eviction.cache());

@@ -3,8 +3,8 @@ package io.memberlist.spring.internal.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.ConfigException.Violation;
-import io.memberlist.spring.internal.InvalidMemberlistPropertyException;
 import io.memberlist.spring.internal.cache.MemberlistCacheEvictionAutoConfiguration;
+import io.memberlist.spring.internal.config.checks.InvalidMemberlistPropertyException;
 import io.memberlist.spring.internal.events.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.internal.jobs.MemberlistCoordinatorAutoConfiguration;
 import io.memberlist.spring.internal.node.Nodes;

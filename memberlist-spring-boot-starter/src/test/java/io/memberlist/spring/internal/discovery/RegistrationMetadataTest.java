@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.internal.node.AnnouncedTags;
+import io.memberlist.spring.internal.node.tags.AnnouncedTags;
 import io.memberlist.spring.test.Peers;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

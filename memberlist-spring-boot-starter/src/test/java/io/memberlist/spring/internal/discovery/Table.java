@@ -6,7 +6,7 @@ import io.memberlist.Node;
 import io.memberlist.NodeState;
 import io.memberlist.Tags;
 import io.memberlist.spring.internal.discovery.OrderedRegistries.Registry;
-import io.memberlist.spring.internal.node.MemberlistDiscoveryProperties;
+import io.memberlist.spring.internal.node.tags.MemberlistDiscoveryProperties;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;

@@ -11,7 +11,7 @@ import io.memberlist.spring.autoconfigure.SeedProvider;
 import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
 import io.memberlist.spring.internal.events.EventLifecycleTest.Ears;
 import io.memberlist.spring.internal.events.EventMember.Note;
-import io.memberlist.spring.internal.node.Moment;
+import io.memberlist.spring.internal.node.lifecycle.Moment;
 import io.memberlist.spring.test.Peers;
 import java.time.Duration;
 import java.util.List;

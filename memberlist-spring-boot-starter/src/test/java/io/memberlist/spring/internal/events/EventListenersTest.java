@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.channel.Gap;
 import io.memberlist.cluster.internal.CodeRun.Runners;
 import io.memberlist.spring.cluster.ReceivedClusterEvent;
-import io.memberlist.spring.internal.Traces;
+import io.memberlist.spring.internal.telemetry.Traces;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

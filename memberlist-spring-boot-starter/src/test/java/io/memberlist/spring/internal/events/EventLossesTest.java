@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
 import io.memberlist.Tags;
-import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
+import io.memberlist.spring.internal.instances.ServiceTags;
 import io.memberlist.spring.test.Peers;
 import io.memberlist.test.VirtualCluster;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static io.memberlist.spring.internal.events.EventMember.note;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.memberlist.spring.internal.Traces;
+import io.memberlist.spring.internal.telemetry.Traces;
 import io.memberlist.test.VirtualCluster;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Tags;
 import io.memberlist.simulator.SimCluster;
-import io.memberlist.spring.internal.ServiceTags;
 import io.memberlist.spring.internal.events.EventMember;
+import io.memberlist.spring.internal.instances.ServiceTags;
 import io.memberlist.spring.test.Peers;
 import java.util.List;
 import java.util.Map;

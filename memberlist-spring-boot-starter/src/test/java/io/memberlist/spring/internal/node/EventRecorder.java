@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 import org.springframework.context.ApplicationListener;
 
 /** Takes every event there is. */
-final class EventRecorder implements ApplicationListener<MemberlistEvent> {
+public final class EventRecorder implements ApplicationListener<MemberlistEvent> {
   private final List<MemberlistEvent> all = new CopyOnWriteArrayList<>();
   private final List<String> threads = new CopyOnWriteArrayList<>();
 
@@ -22,24 +22,24 @@ final class EventRecorder implements ApplicationListener<MemberlistEvent> {
   }
 
   /** Names of the threads that delivered, one for each event. */
-  List<String> threads() {
+  public List<String> threads() {
     return threads;
   }
 
-  List<MemberlistEvent> numbered() {
+  public List<MemberlistEvent> numbered() {
     return all.stream().filter(event -> !(event instanceof MessageReceivedEvent)).toList();
   }
 
-  <T extends MemberlistEvent> List<T> of(Class<T> type) {
+  public <T extends MemberlistEvent> List<T> of(Class<T> type) {
     return all.stream().filter(type::isInstance).map(type::cast).toList();
   }
 
-  boolean saw(Class<? extends NodeEvent> type, String node) {
+  public boolean saw(Class<? extends NodeEvent> type, String node) {
     return of(type).stream().anyMatch(event -> event.getNode().name().equals(node));
   }
 
   /** The numbered events have the numbers 1, 2, 3 and so on. */
-  void assertGapless() {
+  public void assertGapless() {
     var events = numbered();
     assertThat(events)
         .extracting(MemberlistEvent::getSequence)

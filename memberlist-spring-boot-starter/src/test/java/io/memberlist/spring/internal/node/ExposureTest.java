@@ -18,6 +18,7 @@ import io.memberlist.spring.autoconfigure.MemberlistConnectionDetails;
 import io.memberlist.spring.autoconfigure.SeedProvider;
 import io.memberlist.spring.event.EventOrigin;
 import io.memberlist.spring.event.NodeJoinedEvent;
+import io.memberlist.spring.internal.node.join.Seeds;
 import io.memberlist.spring.internal.seeds.MemberlistJdbcAutoConfiguration;
 import io.memberlist.spring.test.AllFeatures;
 import io.memberlist.spring.test.Ports;

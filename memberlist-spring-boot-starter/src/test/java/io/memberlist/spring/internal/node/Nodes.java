@@ -12,7 +12,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 /** What the tests start: nodes on the loopback interface, any free port, with the fast preset. */
 public final class Nodes {
 
-  static final String[] LOOPBACK = {
+  public static final String[] LOOPBACK = {
     "memberlist.bind-addr=127.0.0.1",
     "memberlist.bind-port=0",
     "memberlist.preset=local",
@@ -33,11 +33,11 @@ public final class Nodes {
   }
 
   /** A node without Spring, for others to join. */
-  static Memberlist plain(String name) {
+  public static Memberlist plain(String name) {
     return Memberlist.create(config(name).build());
   }
 
-  static Config.Builder config(String name) {
+  public static Config.Builder config(String name) {
     return Config.local()
         .name(name)
         .bindAddr("127.0.0.1")
@@ -46,7 +46,7 @@ public final class Nodes {
   }
 
   /** Where others reach it. */
-  static String address(Memberlist node) {
+  public static String address(Memberlist node) {
     return node.localNode().addressText();
   }
 

@@ -7,23 +7,23 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Nodes without Spring beside the one that is tested; shut down after each test. */
-final class Peers implements AfterEachCallback {
+public final class Peers implements AfterEachCallback {
 
   private final List<Memberlist> all = new ArrayList<>();
 
   /** Another node that is to be shut down. */
-  Memberlist add(Memberlist node) {
+  public Memberlist add(Memberlist node) {
     all.add(node);
     return node;
   }
 
   /** Starts a node that joins nobody. */
-  Memberlist start(String name) {
+  public Memberlist start(String name) {
     return add(Nodes.plain(name));
   }
 
   /** Starts a node that joins another one. */
-  Memberlist join(String name, String seed) {
+  public Memberlist join(String name, String seed) {
     var node = start(name);
     node.join(List.of(seed));
     return node;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.SeedProvider;
+import io.memberlist.spring.internal.node.join.JoinBoard;
+import io.memberlist.spring.internal.node.join.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -10,6 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.memberlist.Memberlist;
 import io.memberlist.internal.table.MemberTable;
+import io.memberlist.spring.internal.node.lifecycle.JoiningLifecycle;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;

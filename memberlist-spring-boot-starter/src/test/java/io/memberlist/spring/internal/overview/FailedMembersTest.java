@@ -6,7 +6,7 @@ import io.memberlist.Config;
 import io.memberlist.Delegate;
 import io.memberlist.NodeState;
 import io.memberlist.Tags;
-import io.memberlist.spring.internal.ServiceTags;
+import io.memberlist.spring.internal.instances.ServiceTags;
 import io.memberlist.test.VirtualCluster;
 import java.time.Duration;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.cluster.request.RequestLimits;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
-import io.memberlist.spring.internal.InvalidMemberlistPropertyException;
+import io.memberlist.spring.internal.config.checks.InvalidMemberlistPropertyException;
 import io.memberlist.spring.internal.request.Shop.Confirm;
 import io.memberlist.spring.internal.request.Shop.GetPrices;
 import io.memberlist.spring.internal.request.Shop.Survey;

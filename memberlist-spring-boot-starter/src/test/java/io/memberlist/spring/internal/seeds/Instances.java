@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
-import io.memberlist.spring.internal.InvalidMemberlistPropertyException;
+import io.memberlist.spring.internal.config.checks.InvalidMemberlistPropertyException;
 import java.time.Duration;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;

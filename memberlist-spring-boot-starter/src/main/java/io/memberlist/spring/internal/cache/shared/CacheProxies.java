@@ -1,0 +1,88 @@
+package io.memberlist.spring.internal.cache.shared;
+
+import io.memberlist.spring.internal.cache.stores.Decorators;
+import io.memberlist.spring.internal.cache.stores.UnknownKinds;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+
+/** Wraps the shared caches of one manager or resolver, and reuses the latest proxy of each name. */
+final class CacheProxies {
+
+  private record Proxied(Cache target, CacheCalls calls) {}
+
+  private final SharedCaches caches;
+  private final Map<String, Proxied> latest = new ConcurrentHashMap<>();
+
+  CacheProxies(SharedCaches caches) {
+    this.caches = caches;
+  }
+
+  /**
+   * Returns the proxy of a cache if it is shared, and otherwise the cache.
+   *
+   * @param asked the name for which a manager or resolver has returned it, if there is one
+   */
+  Cache of(@Nullable String asked, Cache cache) {
+    var calls = callsOf(asked, cache);
+    return calls == null ? cache : calls.proxy();
+  }
+
+  /** Like {@link #of}, for one call of a {@code @Cacheable} method. */
+  Cache loadingViewOf(@Nullable String asked, Cache cache) {
+    var calls = callsOf(asked, cache);
+    return calls == null ? cache : new LoadingView(calls);
+  }
+
+  /**
+   * Asks a manager for a cache, and returns its proxy or loading view. The cache may be refused
+   * under another name, or by a manager behind this one, although a property covers it here.
+   */
+  @Nullable Cache from(CacheManager manager, String asked, boolean loads) {
+    try {
+      var cache = manager.getCache(asked);
+      return cache == null ? null : loads ? loadingViewOf(asked, cache) : of(asked, cache);
+    } catch (UnknownKinds.RefusedException e) {
+      if (caches.excluded().contains(asked) || caches.managers().isOfSharedStore(manager)) {
+        caches.unknownKinds().accept(e);
+        return from(manager, asked, loads);
+      }
+      throw e;
+    }
+  }
+
+  private @Nullable CacheCalls callsOf(@Nullable String asked, Cache cache) {
+    var known = knownAs(asked, cache);
+    return known != null ? known : byOwnName(asked, cache);
+  }
+
+  private @Nullable CacheCalls byOwnName(@Nullable String asked, Cache cache) {
+    var name = cache.getName();
+    if (name != null && !name.equals(asked)) {
+      if (asked != null) {
+        caches.renamed(asked, name);
+      }
+      var known = knownAs(name, cache);
+      if (known != null) {
+        return known;
+      }
+    }
+    if (!caches.needsProxy(cache)) {
+      return CacheCalls.of(cache);
+    }
+    var calls = new CacheCalls(caches, name, cache);
+    latest.put(name, new Proxied(cache, calls));
+    return calls;
+  }
+
+  private @Nullable CacheCalls knownAs(@Nullable String name, Cache cache) {
+    var known = name == null ? null : latest.get(name);
+    return known != null && Decorators.areAlike(known.target, cache) ? known.calls : null;
+  }
+
+  void forget(String name) {
+    latest.remove(name);
+  }
+}

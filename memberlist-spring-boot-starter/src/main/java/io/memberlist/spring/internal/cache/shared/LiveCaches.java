@@ -1,0 +1,96 @@
+package io.memberlist.spring.internal.cache.shared;
+
+import io.memberlist.cluster.internal.eviction.KeyText;
+import io.memberlist.cluster.internal.eviction.LocalCaches;
+import io.memberlist.cluster.internal.eviction.Reloading;
+import io.memberlist.internal.UntrustedText;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies what other members send to the shared caches, until Spring begins to destroy them. The
+ * node outlives the caches, and calls to a closed cache may fail.
+ */
+public final class LiveCaches implements LocalCaches {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
+
+  private final SharedCaches caches;
+  private final Set<String> warnedOf = ConcurrentHashMap.newKeySet();
+  private volatile boolean ended;
+
+  public LiveCaches(SharedCaches caches) {
+    this.caches = caches;
+  }
+
+  public void end() {
+    ended = true;
+  }
+
+  public boolean hasEnded() {
+    return ended;
+  }
+
+  @Override
+  public Set<String> names() {
+    return ended ? Set.of() : caches.names();
+  }
+
+  @Override
+  public boolean accepts(String name) {
+    if (ended || caches.isShared(name)) {
+      return !ended;
+    }
+    if (!warnedOf.contains(name) && caches.mayGoStale(name) && warnedOf.add(name)) {
+      log.warn(
+          "Another instance shares the evictions of cache '{}', but this one ignores them and may"
+              + " keep stale entries. List it in memberlist.cache-eviction.caches here too",
+          UntrustedText.escape(name));
+    }
+    return false;
+  }
+
+  @Override
+  public List<String> resetBy(List<KeyText> scope) {
+    if (ended) {
+      return List.of();
+    }
+    var names = caches.managers().namesOf(scope.getFirst().text());
+    scope.subList(1, scope.size()).forEach(cleared -> names.remove(cleared.text()));
+    return names.stream().filter(caches::isShared).toList();
+  }
+
+  @Override
+  public List<Reloading> reloading() {
+    return caches.reloads().news();
+  }
+
+  @Override
+  public void reloadsElsewhere(Reloading cache) {
+    if (!ended) {
+      caches.reloads().heard(cache);
+    }
+  }
+
+  @Override
+  public void clear(String cache) {
+    live(cache).forEach(SharedCache::clear);
+  }
+
+  @Override
+  public boolean evict(String cache, KeyText key, long spared) {
+    return live(cache).stream().allMatch(shared -> shared.evict(key, spared));
+  }
+
+  @Override
+  public void search(String cache, List<KeyText> keys) {
+    live(cache).forEach(shared -> shared.search(keys));
+  }
+
+  private List<SharedCache> live(String name) {
+    return ended ? List.of() : caches.named(List.of(name));
+  }
+}

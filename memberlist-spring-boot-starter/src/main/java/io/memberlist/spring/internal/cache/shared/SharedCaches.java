@@ -1,0 +1,446 @@
+package io.memberlist.spring.internal.cache.shared;
+
+import io.memberlist.cluster.internal.CodeRun;
+import io.memberlist.cluster.internal.CodeRun.Runners;
+import io.memberlist.cluster.internal.eviction.Eviction;
+import io.memberlist.cluster.internal.eviction.KeyText;
+import io.memberlist.cluster.internal.eviction.Reloading;
+import io.memberlist.spring.internal.cache.keys.KeyCodec;
+import io.memberlist.spring.internal.cache.proxies.Intercepted;
+import io.memberlist.spring.internal.cache.proxies.Proxies;
+import io.memberlist.spring.internal.cache.shared.Copies.Filling;
+import io.memberlist.spring.internal.cache.stores.CacheManagers;
+import io.memberlist.spring.internal.cache.stores.Decorators;
+import io.memberlist.spring.internal.cache.stores.Store;
+import io.memberlist.spring.internal.cache.stores.Stores;
+import io.memberlist.spring.internal.cache.stores.UnknownKinds;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.AbstractCacheResolver;
+import org.springframework.cache.interceptor.CacheResolver;
+
+/**
+ * Knows which caches of an application are shared, and gives them and their managers the proxies
+ * that detect changes. Thread-safe.
+ */
+public final class SharedCaches {
+
+  /** The instance in which the caches live. */
+  @FunctionalInterface
+  public interface Host {
+
+    /**
+     * Sends an eviction to the other members.
+     *
+     * @param deferred whether this instance's own cache changes only at the commit
+     */
+    void send(Eviction eviction, boolean deferred);
+
+    /** Tells the other members that a cache reloads here. */
+    default void tell(Reloading cache) {}
+
+    /** Returns the node's monotonic time. */
+    default long nanoTime() {
+      return 0;
+    }
+
+    /** Returns whether the caller is part of the application's startup. */
+    default boolean isStarting() {
+      return false;
+    }
+
+    /** Called when entries from before the node's start have been dropped from these caches. */
+    default void droppedEarlyEntries(List<String> caches) {}
+  }
+
+  private record Watcher(Consumer<String> shared, Consumer<String> removed) {}
+
+  private final Map<String, SharedCache> caches = new ConcurrentHashMap<>();
+  private final CacheManagers managers = new CacheManagers();
+  private final CacheNames listed;
+  private final CacheNames excluded;
+  private final UnknownKinds unknownKinds = new UnknownKinds(managers);
+  private final Host host;
+  private final Changes changes;
+  private final List<Watcher> watchers = new ArrayList<>();
+  private final Set<String> unsharedRegions = ConcurrentHashMap.newKeySet();
+  private final Reloads reloads;
+
+  /** Held weakly, because a scoped manager ends with its request or session. */
+  private final Set<CacheProxies> proxies =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  /** Shares caches without excluding any. */
+  public SharedCaches(Set<String> names, Consumer<Eviction> others) {
+    this(names, Set.of(), (eviction, deferred) -> others.accept(eviction));
+  }
+
+  /**
+   * Shares caches, and passes their evictions to the host.
+   *
+   * @param names the caches to share; if empty, all local caches
+   * @param exclude the caches never to share, even if they are in {@code names}
+   */
+  public SharedCaches(Set<String> names, Set<String> exclude, Host host) {
+    this.listed = new CacheNames(names);
+    this.excluded = new CacheNames(exclude);
+    this.host = host;
+    this.changes = new Changes(this::send);
+    this.reloads = new Reloads(this, host);
+    listed.words().stream().filter(this::selects).forEach(this::share);
+  }
+
+  private SharedCache share(String name) {
+    synchronized (watchers) {
+      var cache = caches.get(name);
+      if (cache == null) {
+        var copies = new Copies(name, host::nanoTime, reloads::hasLeft);
+        cache = new SharedCache(name, managers, this::isEvicted, copies, changes);
+        if (!excluded.contains(name)) {
+          caches.put(name, cache);
+          reloads.inform(cache);
+          watchers.forEach(watcher -> watcher.shared.accept(name));
+        }
+      }
+      return cache;
+    }
+  }
+
+  SharedCache share(String name, Cache store) {
+    var cache = share(name);
+    cache.add(store);
+    if (isEvicted(store) && Store.of(store).loads()) {
+      reloads.filled(cache, Filling.BY_LOADER);
+    }
+    return cache;
+  }
+
+  /** Lets go of a cache that a manager has removed, and of its name if nothing else has it. */
+  void removed(String name) {
+    List.copyOf(proxies).forEach(each -> each.forget(name));
+    listed.forget(name);
+    var cache = caches.get(name);
+    if (cache == null
+        || listed.contains(name)
+        || !cache.regions().isEmpty()
+        || !managers.cachesNamed(name).isEmpty()) {
+      return;
+    }
+    letGo(cache);
+    // Code that still has the cache gets no evictions until it next stores.
+    cache.clear();
+  }
+
+  private void letGo(SharedCache cache) {
+    synchronized (watchers) {
+      if (caches.remove(cache.name(), cache)) {
+        watchers.forEach(watcher -> watcher.removed.accept(cache.name()));
+      }
+    }
+    cache.markRemoved();
+  }
+
+  /**
+   * Notes that a cache has another name than the one that was asked for, so that the properties
+   * match both. A manager behind the one that was asked may have shared it already.
+   */
+  void renamed(String asked, String own) {
+    listed.renamed(asked, own);
+    if (excluded.renamed(asked, own)) {
+      named(List.of(own)).forEach(this::letGo);
+    }
+  }
+
+  /** Like that, for a resolver that has returned a cache for each name. Runs on every hit. */
+  void renamed(Set<String> asked, Collection<? extends Cache> resolved) {
+    if (asked.size() == resolved.size() && !(listed.isEmpty() && excluded.isEmpty())) {
+      var names = asked.iterator();
+      for (var cache : resolved) {
+        var name = names.next();
+        var own = cache.getName();
+        if (own != null && !asked.contains(own)) {
+          renamed(name, own);
+        }
+      }
+    }
+  }
+
+  /** Reports the name of each current and future shared cache, and of each that is removed. */
+  public void watch(Consumer<String> shared, Consumer<String> removed) {
+    synchronized (watchers) {
+      watchers.add(new Watcher(shared, removed));
+      known().forEach(shared);
+    }
+  }
+
+  public Reloads reloads() {
+    return reloads;
+  }
+
+  /** Returns which instances run the calling code. */
+  Runners runners() {
+    var declared = CodeRun.runners();
+    return declared != null ? declared : host.isStarting() ? Runners.ALL : Runners.ONE;
+  }
+
+  /** Returns whether no cache names are configured, so that local caches are shared by default. */
+  public boolean sharesAllLocal() {
+    return listed.isEmpty();
+  }
+
+  /** Returns whether a local cache of that name is shared, or will be once it exists. */
+  public boolean selects(String name) {
+    if (excluded.contains(name)) {
+      return false;
+    }
+    return listed.isEmpty()
+        ? !name.equals(CacheManagers.LOAD_BALANCER)
+        : listed.contains(name) || caches.containsKey(name);
+  }
+
+  /** Returns whether received evictions apply to this cache, provided that its name is shared. */
+  private boolean isEvicted(Cache store) {
+    return !excluded.contains(Objects.toString(store.getName()))
+        && (listed.isEmpty() ? managers.isLocal(store) : !managers.isSharedStore(store));
+  }
+
+  /** Returns whether a manager has a shared cache, or may create one. */
+  public boolean mayShareCachesOf(CacheManager manager) {
+    var names = manager.getCacheNames();
+    return (names.isEmpty() && Stores.createsLocalCaches(manager))
+        || names.stream()
+            .filter(this::isShared)
+            .map(manager::getCache)
+            .anyMatch(cache -> cache != null && isEvicted(Decorators.unwrap(cache)));
+  }
+
+  CacheNames listed() {
+    return listed;
+  }
+
+  public CacheNames excluded() {
+    return excluded;
+  }
+
+  /**
+   * Returns the settings to compare across instances. An empty exclusion list is omitted, because
+   * instances of the release omit it, and would appear to differ during an upgrade.
+   */
+  public Map<String, String> settings() {
+    var shared = listed.isEmpty() ? "all local caches" : listed.text();
+    return excluded.isEmpty()
+        ? Map.of(CacheNames.CACHES, shared)
+        : Map.of(CacheNames.CACHES, shared, CacheNames.EXCLUDE, excluded.text());
+  }
+
+  public UnknownKinds unknownKinds() {
+    return unknownKinds;
+  }
+
+  public CacheManagers managers() {
+    return managers;
+  }
+
+  public void send(Eviction eviction) {
+    send(eviction, false);
+  }
+
+  private void send(Eviction eviction, boolean deferred) {
+    if (!excluded.contains(eviction.cache())) {
+      host.send(eviction, deferred);
+    }
+  }
+
+  void sendClear(String name) {
+    send(new Eviction(name, null));
+  }
+
+  /**
+   * Has the other instances clear a manager's caches, including those that do not exist here. With
+   * a list of caches, all names are known anyway.
+   *
+   * @param cleared the caches whose own clears have been sent
+   */
+  public void sendReset(String manager, Collection<String> cleared) {
+    if (!sharesAllLocal()) {
+      return;
+    }
+    var scope = new ArrayList<>(List.of(new KeyText("", manager)));
+    int length = manager.length();
+    for (var name : cleared) {
+      length += name.length() + 8; // A name that is left out costs only a second clear.
+      if (length < KeyCodec.LONGEST_TEXT) {
+        scope.add(new KeyText("", name));
+      }
+    }
+    send(Eviction.reset(scope));
+  }
+
+  Changes changes() {
+    return changes;
+  }
+
+  public void addRegion(String name, Region region) {
+    share(name).regions().add(region);
+  }
+
+  public void addUnsharedRegion(String name) {
+    unsharedRegions.add(name);
+  }
+
+  /**
+   * Returns whether {@code SharedRegionFactory} has registered a Hibernate region, shared or not.
+   */
+  public boolean hasRegions() {
+    return !unsharedRegions.isEmpty()
+        || caches.values().stream().anyMatch(cache -> !cache.regions().isEmpty());
+  }
+
+  public void removeRegion(String name, Region region) {
+    named(List.of(name)).forEach(cache -> cache.regions().remove(region));
+  }
+
+  /** Returns a proxy if the bean is a cache manager or a shared cache, and otherwise the bean. */
+  public Object intercept(Object bean, String beanName) {
+    if (bean instanceof CacheManager manager && !(bean instanceof Intercepted)) {
+      managers.add(manager, beanName);
+      var own = proxies();
+      return Proxies.ofManager(
+          manager, new ManagerCalls(this, own, beanName), name -> own.from(manager, name, false));
+    }
+    return bean instanceof Cache cache ? proxies().of(null, cache) : bean;
+  }
+
+  /** Registers a manager, so that received evictions apply to its caches. */
+  public void add(CacheManager manager) {
+    managers.add(manager);
+  }
+
+  /** Marks a manager's caches as shared stores, to which received evictions do not apply. */
+  public void addSharedStore(CacheManager manager) {
+    managers.addSharedStore(manager);
+  }
+
+  public void addManagerOf(CacheResolver resolver) {
+    if (resolver instanceof AbstractCacheResolver managed) {
+      try {
+        add(managed.getCacheManager());
+      } catch (IllegalStateException _) {
+        // The resolver has no manager. Its caches are registered when it returns them.
+      }
+    }
+  }
+
+  /**
+   * Returns the names of the caches that managers list, the shared caches seen in use, and the
+   * registered Hibernate regions.
+   */
+  List<String> existing() {
+    var names = new ArrayList<>(managers.names());
+    names.addAll(unsharedRegions);
+    caches.values().stream().filter(SharedCache::wasSeen).forEach(it -> names.add(it.name()));
+    return names;
+  }
+
+  CacheProxies proxies() {
+    var own = new CacheProxies(this);
+    proxies.add(own);
+    return own;
+  }
+
+  /**
+   * Returns whether a cache still needs a proxy. A store such as Redis needs one too if its cache
+   * name is shared. Other members may refill their local caches from that store, so they must also
+   * evict after it has changed.
+   */
+  boolean needsProxy(Cache cache) {
+    if (cache instanceof Intercepted) {
+      return false;
+    }
+    var name = cache.getName();
+    if (name == null || !selects(name)) {
+      return false;
+    }
+    if (caches.containsKey(name) || isEvicted(Decorators.unwrap(cache))) {
+      return true;
+    }
+    unknownKinds.leftOut(name, cache);
+    return false;
+  }
+
+  /** Returns a view of a cache for {@code @CachePut}, in which a put evicts on other members. */
+  Cache replacing(Cache cache) {
+    var name = cache.getName();
+    var shared = name == null ? null : caches.get(name);
+    return shared == null
+        ? cache
+        : Proxies.ofRole(
+            Cache.class,
+            cache,
+            call ->
+                call.name().equals("put") && call.arguments()[0] != null
+                    ? changes.put(call, shared, true)
+                    : call.proceed());
+  }
+
+  /** Returns one of a cache's counters, or 0 if it is not shared. */
+  public long count(String cache, ToLongFunction<SharedCache> counter) {
+    return named(List.of(cache)).stream().mapToLong(counter).sum();
+  }
+
+  /** Returns the names that are shared so far, without asking a manager. */
+  public Set<String> known() {
+    return Collections.unmodifiableSet(new TreeSet<>(caches.keySet()));
+  }
+
+  /**
+   * Returns the names of the shared caches. Hibernate's regions come first so that they are cleared
+   * first, because Spring's caches are often filled from them.
+   */
+  public Set<String> names() {
+    managers.names().forEach(this::isShared);
+    var all = known();
+    var ordered = new LinkedHashSet<String>();
+    named(all).stream().filter(it -> !it.regions().isEmpty()).forEach(it -> ordered.add(it.name()));
+    ordered.addAll(all);
+    return ordered;
+  }
+
+  /**
+   * Returns whether the cache of that name is shared. First shares it if it qualifies, because a
+   * manager may have created it without any proxy noticing.
+   */
+  public boolean isShared(String name) {
+    if (!caches.containsKey(name)
+        && selects(name)
+        && managers.cachesNamed(name).stream().anyMatch(this::isEvicted)) {
+      share(name);
+    }
+    return caches.containsKey(name);
+  }
+
+  /** Returns whether a cache that is not shared has entries here that nobody has excluded. */
+  boolean mayGoStale(String name) {
+    return !excluded.contains(name)
+        && (unsharedRegions.contains(name)
+            || !managers.cachesNamed(name).stream().allMatch(managers::isSharedStore));
+  }
+
+  /** Returns the shared caches of these names, without any that has been removed meanwhile. */
+  public List<SharedCache> named(Collection<String> names) {
+    return names.stream().map(caches::get).filter(Objects::nonNull).toList();
+  }
+}

@@ -1,6 +1,0 @@
-package io.memberlist.spring.internal.cache;
-
-/** A part of a key that has the name of an enum in another package. */
-enum HttpStatus {
-  OK
-}
