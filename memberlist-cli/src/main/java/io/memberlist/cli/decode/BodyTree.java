@@ -2,9 +2,9 @@ package io.memberlist.cli.decode;
 
 import io.memberlist.internal.codec.Buf;
 import io.memberlist.internal.wire.BodySchema;
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MsgpackReader;
-import io.memberlist.internal.wire.Refusal;
 import io.memberlist.internal.wire.Utf8;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -83,7 +83,8 @@ final class BodyTree {
           }
         }
       }
-      default -> throw Refusal.BODY_MALFORMED.at(0, "a record is neither map nor array nor nil");
+      default ->
+          throw CodecRefusal.BODY_MALFORMED.at(0, "a record is neither map nor array nor nil");
     }
     return fields;
   }

@@ -13,12 +13,12 @@ import io.memberlist.internal.codec.LabelLayer;
 import io.memberlist.internal.codec.PacketDecoder;
 import io.memberlist.internal.codec.StreamFrame;
 import io.memberlist.internal.wire.BodySchema;
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.CompressBody;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MessageReader;
 import io.memberlist.internal.wire.MessageType;
 import io.memberlist.internal.wire.PushNodeState;
-import io.memberlist.internal.wire.Refusal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -98,7 +98,7 @@ final class Dissection {
   }
 
   /** Records the problem, unless an earlier one has been recorded. */
-  private void problem(Refusal refusal, long at, @Nullable String text) {
+  private void problem(CodecRefusal refusal, long at, @Nullable String text) {
     if (problem == null) {
       problem = new Problem(refusal, at, String.valueOf(text));
     }
@@ -151,7 +151,7 @@ final class Dissection {
     }
     int size = input.length() < LABEL_HEADER ? input.length() : input.u8(1);
     if (input.length() < LABEL_HEADER + size) {
-      problem(Refusal.LABEL_HEADER_MALFORMED, input.offset(), "the label header is truncated");
+      problem(CodecRefusal.LABEL_HEADER_MALFORMED, input.offset(), "the label header is truncated");
       return null;
     }
     byte[] label = input.slice(LABEL_HEADER, size).toArray();
@@ -159,7 +159,8 @@ final class Dissection {
     content.put("label", new String(label, StandardCharsets.UTF_8));
     content.put("bytes", LABEL_HEADER + size);
     if (size == 0) {
-      problem(Refusal.LABEL_HEADER_MALFORMED, input.offset() + 1L, "the label header is empty");
+      problem(
+          CodecRefusal.LABEL_HEADER_MALFORMED, input.offset() + 1L, "the label header is empty");
     } else {
       checkLabel(label);
       effectiveLabel = label;
@@ -216,11 +217,11 @@ final class Dissection {
   private void frame(Buf bytes) {
     boolean encrypted = keyring.size() > 0;
     if (bytes.isEmpty()) {
-      problem(Refusal.END_OF_STREAM, bytes.offset(), "the stream ended before a message");
+      problem(CodecRefusal.END_OF_STREAM, bytes.offset(), "the stream ended before a message");
     } else if (bytes.u8(0) != MessageType.ENCRYPT) {
       if (encrypted) {
         problem(
-            Refusal.PLAINTEXT_BUT_KEY,
+            CodecRefusal.PLAINTEXT_BUT_KEY,
             bytes.offset(),
             "keys are given but the message is not encrypted");
       }
@@ -229,7 +230,7 @@ final class Dissection {
       sealed(bytes);
     } else {
       problem(
-          Refusal.ENCRYPTED_BUT_NO_KEY,
+          CodecRefusal.ENCRYPTED_BUT_NO_KEY,
           bytes.offset(),
           "the message is encrypted but no key is given");
     }
@@ -240,14 +241,14 @@ final class Dissection {
         frame.length() < StreamFrame.HEADER_LENGTH ? -1 : Integer.toUnsignedLong(frame.u32(1));
     if (length > StreamFrame.MAX_CIPHERTEXT_LENGTH) {
       problem(
-          Refusal.FRAME_TOO_LARGE,
+          CodecRefusal.FRAME_TOO_LARGE,
           frame.offset() + 1L,
           length + " bytes, the limit is " + StreamFrame.MAX_CIPHERTEXT_LENGTH);
       return;
     }
     if (length < 0 || length > frame.length() - StreamFrame.HEADER_LENGTH) {
       problem(
-          Refusal.END_OF_STREAM,
+          CodecRefusal.END_OF_STREAM,
           frame.offset() + frame.length(),
           "the stream ended inside a frame");
       return;
@@ -256,7 +257,7 @@ final class Dissection {
     Buf sealed = whole.skip(StreamFrame.HEADER_LENGTH);
     Buf plain = decrypted(whole, sealed, StreamFrame.associatedData((int) length, effectiveLabel));
     if (plain != null && plain.isEmpty()) {
-      problem(Refusal.PLAINTEXT_EMPTY, sealed.offset(), "the decrypted message is empty");
+      problem(CodecRefusal.PLAINTEXT_EMPTY, sealed.offset(), "the decrypted message is empty");
     } else if (plain != null) {
       message(plain);
     }
@@ -265,7 +266,7 @@ final class Dissection {
   private void message(Buf message) {
     if (message.isEmpty()) {
       problem(
-          stream ? Refusal.STREAM_REFUSED : Refusal.EMPTY_MESSAGE,
+          stream ? CodecRefusal.STREAM_REFUSED : CodecRefusal.EMPTY_MESSAGE,
           message.offset(),
           stream ? "the decompressed message is empty" : "missing type byte");
       return;
@@ -288,10 +289,12 @@ final class Dissection {
    */
   private void wrapper(Buf message, int type) {
     if (stream && wrappers > 0) {
-      problem(Refusal.UNSUPPORTED_TYPE, message.offset(), "a compression wrapper inside another");
+      problem(
+          CodecRefusal.UNSUPPORTED_TYPE, message.offset(), "a compression wrapper inside another");
     }
     if (wrappers == PacketDecoder.MAX_LAYERS) {
-      problem(Refusal.NESTED_TOO_DEEPLY, message.offset(), "more than " + wrappers + " layers");
+      problem(
+          CodecRefusal.NESTED_TOO_DEEPLY, message.offset(), "more than " + wrappers + " layers");
       return;
     }
     int before = depth;
@@ -324,7 +327,7 @@ final class Dissection {
     compound.parts().forEach(this::message);
     if (compound.missing() > 0) {
       problem(
-          Refusal.COMPOUND_TRUNCATED,
+          CodecRefusal.COMPOUND_TRUNCATED,
           message.offset() + message.length(),
           compound.missing() + " parts are missing");
     }
@@ -332,7 +335,7 @@ final class Dissection {
 
   /** Decompresses a message. An unknown algorithm is reported, and LZW is tried anyway. */
   private void compressed(Buf message) {
-    var failed = stream ? Refusal.STREAM_REFUSED : Refusal.DECOMPRESS_FAILED;
+    var failed = stream ? CodecRefusal.STREAM_REFUSED : CodecRefusal.DECOMPRESS_FAILED;
     Buf body = message.skip(1);
     CompressBody wrapper;
     try {
@@ -358,7 +361,7 @@ final class Dissection {
       message(plain);
     } catch (MalformedMessageException e) {
       problem(
-          e.refusal() == Refusal.DECOMPRESS_FAILED ? failed : e.refusal(),
+          e.refusal() == CodecRefusal.DECOMPRESS_FAILED ? failed : e.refusal(),
           message.offset(),
           e.getMessage());
     }
@@ -378,7 +381,7 @@ final class Dissection {
       }
       content.put("userState", shown(tree.rest()));
     } catch (MalformedMessageException e) {
-      problem(Refusal.PUSH_PULL_MALFORMED, message.offset() + 1 + e.offset(), e.getMessage());
+      problem(CodecRefusal.PUSH_PULL_MALFORMED, message.offset() + 1 + e.offset(), e.getMessage());
     }
     validate(message);
   }
@@ -396,7 +399,7 @@ final class Dissection {
       content.put("header", tree.next(BodySchema.USER_HEADER));
       content.put("payload", shown(tree.rest()));
     } catch (MalformedMessageException e) {
-      problem(Refusal.USER_MESSAGE_MALFORMED, payload.offset() + e.offset(), e.getMessage());
+      problem(CodecRefusal.USER_MESSAGE_MALFORMED, payload.offset() + e.offset(), e.getMessage());
     }
     validate(message);
   }
@@ -412,7 +415,7 @@ final class Dissection {
             : MessageReader.isMessage(type);
     if (!supported) {
       problem(
-          Refusal.UNSUPPORTED_TYPE,
+          CodecRefusal.UNSUPPORTED_TYPE,
           message.offset(),
           "message type " + type + " is not supported " + (stream ? "on a stream" : "in a packet"));
     }
@@ -436,7 +439,7 @@ final class Dissection {
         content.put("trailingBytes", tree.rest().length());
       }
     } catch (MalformedMessageException e) {
-      problem(Refusal.BODY_MALFORMED, message.offset() + 1 + e.offset(), e.getMessage());
+      problem(CodecRefusal.BODY_MALFORMED, message.offset() + 1 + e.offset(), e.getMessage());
     }
     if (supported) {
       validate(message);
@@ -450,7 +453,7 @@ final class Dissection {
       try {
         fields.put("Chan", FrameTree.of(HexFormat.of().parseHex(hex)));
       } catch (IllegalArgumentException e) {
-        problem(Refusal.BODY_MALFORMED, offset, "channel frame: " + e.getMessage());
+        problem(CodecRefusal.BODY_MALFORMED, offset, "channel frame: " + e.getMessage());
       }
     }
   }
@@ -484,7 +487,7 @@ final class Dissection {
         default -> frame.readError();
       }
     } catch (MalformedMessageException e) {
-      var refusal = stream ? e.refusal() : Refusal.BODY_MALFORMED;
+      var refusal = stream ? e.refusal() : CodecRefusal.BODY_MALFORMED;
       problem(refusal, body.offset() + Math.max(0, e.offset()), e.getMessage());
     } catch (IOException e) {
       throw new IllegalStateException("unexpected I/O error on a byte array", e);

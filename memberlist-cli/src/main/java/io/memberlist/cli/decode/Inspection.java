@@ -1,6 +1,6 @@
 package io.memberlist.cli.decode;
 
-import io.memberlist.internal.wire.Refusal;
+import io.memberlist.internal.wire.CodecRefusal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ record Inspection(List<Part> parts, @Nullable Problem problem) {
    * @param at the offset as in {@link Part}, or -1 if unknown
    * @param text a human-readable description
    */
-  public record Problem(Refusal refusal, long at, String text) {}
+  public record Problem(CodecRefusal refusal, long at, String text) {}
 
   /** Returns the layers, outermost first. */
   public List<Map<String, @Nullable Object>> layers() {

@@ -5,7 +5,7 @@ import io.memberlist.cli.AccessOptions;
 import io.memberlist.cli.Json;
 import io.memberlist.cli.Stdio;
 import io.memberlist.cli.Timestamp;
-import io.memberlist.internal.wire.Refusal;
+import io.memberlist.internal.wire.CodecRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +77,7 @@ final class ResultPrinter {
   private Inspection inspect(Reading reading, byte[] bytes) {
     var found = reading.of(access.label(), keyring, bytes);
     var problem = found.problem();
-    boolean fits = problem == null || problem.refusal() != Refusal.NO_KEY_FITS;
+    boolean fits = problem == null || problem.refusal() != CodecRefusal.NO_KEY_FITS;
     var otherKeys = fits ? null : access.otherKeyring();
     if (otherKeys != null) {
       var other = reading.of(access.label(), otherKeys, bytes);

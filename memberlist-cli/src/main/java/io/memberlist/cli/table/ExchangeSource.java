@@ -15,11 +15,11 @@ import io.memberlist.internal.net.Resolver;
 import io.memberlist.internal.net.Seed;
 import io.memberlist.internal.net.SeedResolver;
 import io.memberlist.internal.text.SettingText;
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MalformedMessageException.Reason;
 import io.memberlist.internal.wire.MessageType;
 import io.memberlist.internal.wire.PushNodeState;
-import io.memberlist.internal.wire.Refusal;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -221,7 +221,7 @@ final class ExchangeSource implements Source {
     }
     boolean closed =
         e instanceof MalformedMessageException refused
-            && refused.refusal() == Refusal.END_OF_STREAM;
+            && refused.refusal() == CodecRefusal.END_OF_STREAM;
     if (closed || e instanceof EOFException || e instanceof SocketException) {
       return "it closed the connection without an answer; does it use a different --label or"
           + " --key?";

@@ -9,7 +9,7 @@ import io.memberlist.cli.decode.Inspection.Part;
 import io.memberlist.internal.codec.CodecSettings;
 import io.memberlist.internal.codec.NonceSource;
 import io.memberlist.internal.codec.PacketEncoder;
-import io.memberlist.internal.wire.Refusal;
+import io.memberlist.internal.wire.CodecRefusal;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -121,7 +121,7 @@ class InspectionTest {
     var wrong = Keyring.of(other);
     assertThat(Dissection.ofPacket("", wrong, packet).problem())
         .isNotNull()
-        .satisfies(problem -> assertThat(problem.refusal()).isEqualTo(Refusal.NO_KEY_FITS));
+        .satisfies(problem -> assertThat(problem.refusal()).isEqualTo(CodecRefusal.NO_KEY_FITS));
   }
 
   @Test
@@ -134,7 +134,7 @@ class InspectionTest {
         .containsExactly(Map.of("type", "user", "payload", "6869", "payloadLength", 2));
     assertThat(inspection.problem())
         .isNotNull()
-        .satisfies(problem -> assertThat(problem.refusal()).isEqualTo(Refusal.LABEL_MISMATCH));
+        .satisfies(problem -> assertThat(problem.refusal()).isEqualTo(CodecRefusal.LABEL_MISMATCH));
   }
 
   @Test
@@ -191,7 +191,8 @@ class InspectionTest {
         .containsEntry("nodes", List.of(Map.of("Name", "a")));
     assertThat(inspection.problem())
         .isNotNull()
-        .satisfies(problem -> assertThat(problem.refusal()).isEqualTo(Refusal.PUSH_PULL_MALFORMED));
+        .satisfies(
+            problem -> assertThat(problem.refusal()).isEqualTo(CodecRefusal.PUSH_PULL_MALFORMED));
   }
 
   @Test

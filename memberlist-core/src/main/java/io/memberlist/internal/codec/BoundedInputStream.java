@@ -1,6 +1,6 @@
 package io.memberlist.internal.codec;
 
-import io.memberlist.internal.wire.Refusal;
+import io.memberlist.internal.wire.CodecRefusal;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +39,7 @@ final class BoundedInputStream extends FilterInputStream {
   private void count(int bytes) {
     remaining -= bytes;
     if (remaining < 0) {
-      throw Refusal.STREAM_TOO_LARGE.with("a stream message of more than " + limit + " bytes");
+      throw CodecRefusal.STREAM_TOO_LARGE.with("a stream message of more than " + limit + " bytes");
     }
   }
 }

@@ -1,8 +1,8 @@
 package io.memberlist.internal.codec;
 
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MessageType;
-import io.memberlist.internal.wire.Refusal;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,11 +41,11 @@ public final class CompoundLayer {
    */
   public static Parts decode(Buf body) {
     if (body.isEmpty()) {
-      throw Refusal.COMPOUND_MALFORMED.at(body.offset(), "a compound without number of parts");
+      throw CodecRefusal.COMPOUND_MALFORMED.at(body.offset(), "a compound without number of parts");
     }
     int announced = body.u8(0);
     if (body.length() < 1 + PART_OVERHEAD * announced) {
-      throw Refusal.COMPOUND_MALFORMED.at(
+      throw CodecRefusal.COMPOUND_MALFORMED.at(
           body.offset() + body.length(),
           "a compound of " + announced + " parts ends inside their lengths");
     }

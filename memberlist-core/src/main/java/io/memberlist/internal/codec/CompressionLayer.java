@@ -1,8 +1,8 @@
 package io.memberlist.internal.codec;
 
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.CompressBody;
 import io.memberlist.internal.wire.MalformedMessageException;
-import io.memberlist.internal.wire.Refusal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,12 +77,12 @@ public final class CompressionLayer {
    */
   public Buf decode(CompressBody body) {
     if (body.algorithm() != CompressBody.LZW) {
-      throw Refusal.DECOMPRESS_FAILED.with(
+      throw CodecRefusal.DECOMPRESS_FAILED.with(
           "compression algorithm " + body.algorithm() + " is unknown");
     }
     byte[] data = body.data();
     if (data == null || data.length == 0) {
-      throw Refusal.DECOMPRESS_FAILED.with("a compression wrapper without data");
+      throw CodecRefusal.DECOMPRESS_FAILED.with("a compression wrapper without data");
     }
     var lzw = decoder == null ? new LzwDecoder() : decoder;
     decoder = lzw;

@@ -1,8 +1,8 @@
 package io.memberlist.internal.codec;
 
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MessageType;
-import io.memberlist.internal.wire.Refusal;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 
@@ -32,7 +32,7 @@ public final class CrcLayer {
   public static Buf decode(Buf packet) {
     Buf message = packet.skip(HEADER_LENGTH);
     if (packet.u32(1) != crc(message)) {
-      throw Refusal.BAD_CRC.at(packet.offset(), "the checksum does not match");
+      throw CodecRefusal.BAD_CRC.at(packet.offset(), "the checksum does not match");
     }
     return message;
   }

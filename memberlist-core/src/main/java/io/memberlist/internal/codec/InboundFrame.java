@@ -3,12 +3,12 @@ package io.memberlist.internal.codec;
 import io.memberlist.internal.UntrustedText;
 import io.memberlist.internal.wire.Ack;
 import io.memberlist.internal.wire.BodySchema;
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MalformedMessageException.Reason;
 import io.memberlist.internal.wire.MsgpackReader;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.internal.wire.PushNodeState;
-import io.memberlist.internal.wire.Refusal;
 import io.memberlist.internal.wire.RemoteState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -86,7 +86,7 @@ public final class InboundFrame {
 
   /** Reads a push/pull, skipping any record whose name is not UTF-8. */
   public RemoteState readPushPull() throws IOException {
-    return read(Refusal.PUSH_PULL_MALFORMED, this::parsePushPull);
+    return read(CodecRefusal.PUSH_PULL_MALFORMED, this::parsePushPull);
   }
 
   private RemoteState parsePushPull() throws IOException {
@@ -94,7 +94,7 @@ public final class InboundFrame {
     long count = header.number(0);
     long stateLength = header.number(1);
     boolean join = header.flag(2);
-    checkLimit("node count", Refusal.NODE_COUNT_REFUSED, count, MAX_NODES);
+    checkLimit("node count", CodecRefusal.NODE_COUNT_REFUSED, count, MAX_NODES);
     var nodes = new ArrayList<PushNodeState>();
     for (long i = 0; i < count; i++) {
       var values = in.read(PushNodeState.SCHEMA);
@@ -104,7 +104,8 @@ public final class InboundFrame {
         // One bad name must not discard the other records.
       }
     }
-    checkLimit("user state length", Refusal.USER_STATE_LENGTH_REFUSED, stateLength, MAX_USER_BYTES);
+    checkLimit(
+        "user state length", CodecRefusal.USER_STATE_LENGTH_REFUSED, stateLength, MAX_USER_BYTES);
     byte[] state = in.readRaw(stateLength);
     return new RemoteState(join, List.copyOf(nodes), state.length == 0 ? null : state);
   }
@@ -112,21 +113,24 @@ public final class InboundFrame {
   /** Reads the payload of a user message, which may be empty. */
   public byte[] readUser() throws IOException {
     return read(
-        Refusal.USER_MESSAGE_MALFORMED,
+        CodecRefusal.USER_MESSAGE_MALFORMED,
         () -> {
           long length = in.read(BodySchema.USER_HEADER).number(0);
           checkLimit(
-              "user message length", Refusal.USER_MESSAGE_LENGTH_REFUSED, length, MAX_USER_BYTES);
+              "user message length",
+              CodecRefusal.USER_MESSAGE_LENGTH_REFUSED,
+              length,
+              MAX_USER_BYTES);
           return in.readRaw(length);
         });
   }
 
   public Ping readPing() throws IOException {
-    return read(Refusal.BODY_MALFORMED, () -> new Ping(in.read(Ping.SCHEMA)));
+    return read(CodecRefusal.BODY_MALFORMED, () -> new Ping(in.read(Ping.SCHEMA)));
   }
 
   public Ack readAck() throws IOException {
-    return read(Refusal.BODY_MALFORMED, () -> new Ack(in.read(Ack.SCHEMA)));
+    return read(CodecRefusal.BODY_MALFORMED, () -> new Ack(in.read(Ack.SCHEMA)));
   }
 
   /**
@@ -134,7 +138,8 @@ public final class InboundFrame {
    * UTF-8 is replaced, and control characters are escaped.
    */
   public String readError() throws IOException {
-    byte[] bytes = read(Refusal.BODY_MALFORMED, () -> in.read(BodySchema.ERROR).bytesOrEmpty(0));
+    byte[] bytes =
+        read(CodecRefusal.BODY_MALFORMED, () -> in.read(BodySchema.ERROR).bytesOrEmpty(0));
     int length = Math.min(bytes.length, MAX_ERROR_BYTES);
     var shown = new StringBuilder(length);
     // Character by character, because the escaping would shorten the whole text further.
@@ -149,7 +154,7 @@ public final class InboundFrame {
   }
 
   /** Reads a body, and reports any error other than an exceeded limit as {@code malformed}. */
-  private <T> T read(Refusal malformed, BodyReader<T> body) throws IOException {
+  private <T> T read(CodecRefusal malformed, BodyReader<T> body) throws IOException {
     try {
       return body.read();
     } catch (MalformedMessageException e) {
@@ -158,7 +163,7 @@ public final class InboundFrame {
     }
   }
 
-  private static void checkLimit(String what, Refusal refusal, long value, long limit) {
+  private static void checkLimit(String what, CodecRefusal refusal, long value, long limit) {
     if (value < 0 || value > limit) {
       throw refusal.with(what + " " + value + " is outside the limit of 0 to " + limit);
     }

@@ -1,8 +1,8 @@
 package io.memberlist.internal.codec;
 
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MessageType;
-import io.memberlist.internal.wire.Refusal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
@@ -97,7 +97,7 @@ public final class LabelLayer {
     var in = new PushbackInputStream(stream, 1);
     int type = in.read();
     if (type < 0) {
-      throw Refusal.END_OF_STREAM.with("the stream ended before a message");
+      throw CodecRefusal.END_OF_STREAM.with("the stream ended before a message");
     }
     if (type != MessageType.LABEL) {
       in.unread(type);
@@ -123,22 +123,23 @@ public final class LabelLayer {
    */
   public static void check(byte @Nullable [] found, byte[] expected, boolean skipCheck) {
     if (skipCheck && found != null) {
-      throw Refusal.DOUBLE_LABEL.at(
+      throw CodecRefusal.DOUBLE_LABEL.at(
           0, "a label header, although inbound labels are already removed");
     }
     if (!skipCheck && !Arrays.equals(found == null ? NONE : found, expected)) {
-      throw Refusal.LABEL_MISMATCH.at(
+      throw CodecRefusal.LABEL_MISMATCH.at(
           0,
           found == null ? "no label, but one is required" : "the label does not match this node's");
     }
   }
 
   private static MalformedMessageException truncated(String carrier) {
-    return Refusal.LABEL_HEADER_MALFORMED.at(
+    return CodecRefusal.LABEL_HEADER_MALFORMED.at(
         0, "the label header of the " + carrier + " is truncated");
   }
 
   private static MalformedMessageException empty(String carrier) {
-    return Refusal.LABEL_HEADER_MALFORMED.at(1, "the label header of the " + carrier + " is empty");
+    return CodecRefusal.LABEL_HEADER_MALFORMED.at(
+        1, "the label header of the " + carrier + " is empty");
   }
 }

@@ -1,7 +1,7 @@
 package io.memberlist.internal.codec;
 
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.MalformedMessageException;
-import io.memberlist.internal.wire.Refusal;
 import java.util.Arrays;
 
 /**
@@ -147,7 +147,7 @@ final class LzwDecoder {
   private void ensureCapacity(int count) {
     long needed = (long) outLength + count;
     if (needed > limit) {
-      throw Refusal.DECOMPRESSED_TOO_LARGE.at(
+      throw CodecRefusal.DECOMPRESSED_TOO_LARGE.at(
           inPosition, "decompressed data are larger than limit " + limit);
     }
     if (needed > out.length) {
@@ -156,6 +156,6 @@ final class LzwDecoder {
   }
 
   private MalformedMessageException failed(String text) {
-    return Refusal.DECOMPRESS_FAILED.at(inPosition, text);
+    return CodecRefusal.DECOMPRESS_FAILED.at(inPosition, text);
   }
 }

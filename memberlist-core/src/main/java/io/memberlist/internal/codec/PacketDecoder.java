@@ -1,11 +1,11 @@
 package io.memberlist.internal.codec;
 
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.CompressBody;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.Message;
 import io.memberlist.internal.wire.MessageReader;
 import io.memberlist.internal.wire.MessageType;
-import io.memberlist.internal.wire.Refusal;
 import java.util.function.Supplier;
 
 /**
@@ -85,12 +85,13 @@ public final class PacketDecoder {
   private void dispatch(Buf message, int depth, Sink sink) {
     try {
       if (message.isEmpty()) {
-        throw Refusal.EMPTY_MESSAGE.at(message.offset(), "missing type byte");
+        throw CodecRefusal.EMPTY_MESSAGE.at(message.offset(), "missing type byte");
       }
       int type = message.u8(0);
       boolean layer = type == MessageType.COMPOUND || type == MessageType.COMPRESS;
       if (layer && depth == MAX_LAYERS) {
-        throw Refusal.NESTED_TOO_DEEPLY.at(message.offset(), "more than " + MAX_LAYERS + " layers");
+        throw CodecRefusal.NESTED_TOO_DEEPLY.at(
+            message.offset(), "more than " + MAX_LAYERS + " layers");
       }
       Buf body = message.skip(1);
       switch (type) {
@@ -120,20 +121,20 @@ public final class PacketDecoder {
           new CompressBody(
               reader.read(CompressBody.SCHEMA, body.array(), body.offset(), body.length()));
     } catch (MalformedMessageException e) {
-      throw Refusal.DECOMPRESS_FAILED.at(body.offset() + e.offset(), e.getMessage());
+      throw CodecRefusal.DECOMPRESS_FAILED.at(body.offset() + e.offset(), e.getMessage());
     }
     return compression.decode(wrapper);
   }
 
   private Message read(int type, Buf body) {
     if (!MessageReader.isMessage(type)) {
-      throw Refusal.UNSUPPORTED_TYPE.at(
+      throw CodecRefusal.UNSUPPORTED_TYPE.at(
           body.offset() - 1L, "message type " + type + " is not supported in a packet");
     }
     try {
       return reader.read(type, body.array(), body.offset(), body.length());
     } catch (MalformedMessageException e) {
-      throw Refusal.BODY_MALFORMED.at(
+      throw CodecRefusal.BODY_MALFORMED.at(
           body.offset() + e.offset(), "message of type " + type + ": " + e.getMessage());
     }
   }

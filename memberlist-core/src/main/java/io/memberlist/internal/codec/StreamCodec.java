@@ -2,6 +2,7 @@ package io.memberlist.internal.codec;
 
 import io.memberlist.Keyring;
 import io.memberlist.internal.wire.Ack;
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.CompressBody;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MalformedMessageException.Reason;
@@ -10,7 +11,6 @@ import io.memberlist.internal.wire.MessageWriter;
 import io.memberlist.internal.wire.MsgpackReader;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.internal.wire.PushNodeState;
-import io.memberlist.internal.wire.Refusal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -132,7 +132,7 @@ public final class StreamCodec {
    * none, nor does one with another label, which could not read it.
    */
   public static boolean deservesErrorReply(MalformedMessageException refused) {
-    return refused.refusal() != Refusal.END_OF_STREAM && refused.reason() != Reason.LABEL;
+    return refused.refusal() != CodecRefusal.END_OF_STREAM && refused.reason() != Reason.LABEL;
   }
 
   /**
@@ -185,11 +185,11 @@ public final class StreamCodec {
       throws IOException {
     var keys = current.decryptionKeys();
     if (type < 0) {
-      throw Refusal.END_OF_STREAM.with("the stream ended before a message");
+      throw CodecRefusal.END_OF_STREAM.with("the stream ended before a message");
     }
     if (type == MessageType.ENCRYPT) {
       if (keys == null) {
-        throw Refusal.ENCRYPTED_BUT_NO_KEY.with(
+        throw CodecRefusal.ENCRYPTED_BUT_NO_KEY.with(
             "the message is encrypted but no key is configured");
       }
       var opened = StreamFrame.open(keys, in, LabelLayer.bytes(current.label()), frameSizeListener);
@@ -199,7 +199,7 @@ public final class StreamCodec {
       return frame.decryptedWith(keys.key(opened.keyIndex()));
     }
     if (keys != null && current.verifyIncoming()) {
-      throw Refusal.PLAINTEXT_BUT_KEY.with(
+      throw CodecRefusal.PLAINTEXT_BUT_KEY.with(
           "encryption is configured but the message is not encrypted");
     }
     if (type == MessageType.COMPRESS) {
@@ -222,14 +222,14 @@ public final class StreamCodec {
       }
     } catch (MalformedMessageException e) {
       throw switch (e.refusal()) {
-        case END_OF_STREAM -> Refusal.END_OF_STREAM.with("the stream ended inside a message");
+        case END_OF_STREAM -> CodecRefusal.END_OF_STREAM.with("the stream ended inside a message");
         case BODY_MALFORMED, DECOMPRESS_FAILED ->
-            Refusal.STREAM_REFUSED.with("compression wrapper: " + e.getMessage());
+            CodecRefusal.STREAM_REFUSED.with("compression wrapper: " + e.getMessage());
         default -> e;
       };
     }
     if (message.isEmpty()) {
-      throw Refusal.STREAM_REFUSED.with("the decompressed message is empty");
+      throw CodecRefusal.STREAM_REFUSED.with("the decompressed message is empty");
     }
     return InboundFrame.of(message).decompressed();
   }

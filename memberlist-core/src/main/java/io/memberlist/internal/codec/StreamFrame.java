@@ -1,9 +1,9 @@
 package io.memberlist.internal.codec;
 
 import io.memberlist.Keyring;
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MessageType;
-import io.memberlist.internal.wire.Refusal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -47,7 +47,7 @@ public final class StreamFrame {
     long length = Integer.toUnsignedLong(Buf.of(readFully(in, HEADER_LENGTH - 1)).u32(0));
     sizeListener.accept(length);
     if (length > MAX_CIPHERTEXT_LENGTH) {
-      throw Refusal.FRAME_TOO_LARGE.with(
+      throw CodecRefusal.FRAME_TOO_LARGE.with(
           "an encrypted message of "
               + length
               + " bytes is larger than limit "
@@ -56,7 +56,7 @@ public final class StreamFrame {
     Buf sealed = Buf.of(readFully(in, (int) length));
     var opened = new CryptoLayer().open(keys, sealed, associatedData(sealed.length(), label));
     if (opened.plain().isEmpty()) {
-      throw Refusal.PLAINTEXT_EMPTY.with("the decrypted message is empty");
+      throw CodecRefusal.PLAINTEXT_EMPTY.with("the decrypted message is empty");
     }
     return opened;
   }
@@ -65,7 +65,7 @@ public final class StreamFrame {
   private static byte[] readFully(InputStream in, int length) throws IOException {
     byte[] bytes = in.readNBytes(length);
     if (bytes.length < length) {
-      throw Refusal.END_OF_STREAM.with("the stream ended inside a message");
+      throw CodecRefusal.END_OF_STREAM.with("the stream ended inside a message");
     }
     return bytes;
   }

@@ -7,9 +7,9 @@ import io.memberlist.VetoException;
 import io.memberlist.internal.core.Output.StreamResult;
 import io.memberlist.internal.log.LogText;
 import io.memberlist.internal.net.ConnectFailures.SystemTimeoutException;
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MalformedMessageException.Reason;
-import io.memberlist.internal.wire.Refusal;
 import io.memberlist.transport.Address;
 import java.io.EOFException;
 import java.io.IOException;
@@ -125,11 +125,11 @@ public final class StreamFailedException extends RuntimeException {
   static boolean isForUnknownKey(Throwable e) {
     return e instanceof StreamFailedException failure
         && failure.apiException.getCause() instanceof MalformedMessageException malformed
-        && malformed.refusal() == Refusal.NO_KEY_FITS;
+        && malformed.refusal() == CodecRefusal.NO_KEY_FITS;
   }
 
   private static StreamFailedException unreadable(Address to, MalformedMessageException e) {
-    if (e.refusal() == Refusal.END_OF_STREAM) {
+    if (e.refusal() == CodecRefusal.END_OF_STREAM) {
       return closedWithoutResponse(to, e);
     }
     return e.reason() == Reason.DECRYPT

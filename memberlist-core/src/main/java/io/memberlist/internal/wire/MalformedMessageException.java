@@ -20,11 +20,11 @@ public final class MalformedMessageException extends RuntimeException {
     OVERSIZE
   }
 
-  private final Refusal refusal;
+  private final CodecRefusal refusal;
   private final long offset;
   private final String text;
 
-  MalformedMessageException(Refusal refusal, long offset, String text) {
+  MalformedMessageException(CodecRefusal refusal, long offset, String text) {
     super(text, null, false, false);
     this.refusal = refusal;
     this.offset = offset;
@@ -32,7 +32,7 @@ public final class MalformedMessageException extends RuntimeException {
   }
 
   /** Returns the exact cause. */
-  public Refusal refusal() {
+  public CodecRefusal refusal() {
     return refusal;
   }
 

@@ -308,11 +308,11 @@ public final class MsgpackReader {
   }
 
   private MalformedMessageException truncated() {
-    return Refusal.END_OF_STREAM.at(position(), "the msgpack object ends early");
+    return CodecRefusal.END_OF_STREAM.at(position(), "the msgpack object ends early");
   }
 
   private MalformedMessageException malformed(String text) {
-    return Refusal.BODY_MALFORMED.at(position(), text);
+    return CodecRefusal.BODY_MALFORMED.at(position(), text);
   }
 
   /** Converts the unpacker's exception. A length above 2^31 counts as truncated input. */

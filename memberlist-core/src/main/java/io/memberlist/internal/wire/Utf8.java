@@ -19,7 +19,7 @@ public final class Utf8 {
   static String decode(byte[] bytes) {
     String text = new String(bytes, UTF_8);
     if (text.indexOf(REPLACEMENT) >= 0 && !isValid(bytes)) {
-      throw Refusal.BODY_MALFORMED.at(0, "a string is not valid UTF-8");
+      throw CodecRefusal.BODY_MALFORMED.at(0, "a string is not valid UTF-8");
     }
     return text;
   }

@@ -4,10 +4,10 @@ import static io.memberlist.internal.codec.Hex.hex;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MessageWriter;
 import io.memberlist.internal.wire.Ping;
-import io.memberlist.internal.wire.Refusal;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -58,7 +58,7 @@ class CompoundLayerTest {
     assertThatThrownBy(() -> CompoundLayer.decode(Buf.of(bytes)))
         .isInstanceOfSatisfying(
             MalformedMessageException.class,
-            e -> assertThat(e.refusal()).isEqualTo(Refusal.COMPOUND_MALFORMED));
+            e -> assertThat(e.refusal()).isEqualTo(CodecRefusal.COMPOUND_MALFORMED));
   }
 
   @Test

@@ -4,10 +4,10 @@ import static io.memberlist.internal.codec.Hex.hex;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.CompressBody;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MessageReader;
-import io.memberlist.internal.wire.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ class CompressionLayerTest {
     assertThatThrownBy(() -> decode(wrapped))
         .isInstanceOfSatisfying(
             MalformedMessageException.class,
-            e -> assertThat(e.refusal()).isEqualTo(Refusal.DECOMPRESSED_TOO_LARGE))
+            e -> assertThat(e.refusal()).isEqualTo(CodecRefusal.DECOMPRESSED_TOO_LARGE))
         .hasMessageContaining("larger than limit");
   }
 

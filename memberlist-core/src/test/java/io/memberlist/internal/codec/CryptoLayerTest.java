@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.Keyring;
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.MalformedMessageException;
-import io.memberlist.internal.wire.Refusal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -115,7 +115,8 @@ class CryptoLayerTest {
     ring.remove(KEY_C);
 
     assertRefused(
-        () -> layer.open(ring.snapshot(), Buf.of(bySecondary), ASSOCIATED), Refusal.NO_KEY_FITS);
+        () -> layer.open(ring.snapshot(), Buf.of(bySecondary), ASSOCIATED),
+        CodecRefusal.NO_KEY_FITS);
     assertThat(layer.open(ring.snapshot(), Buf.of(byPrimary), ASSOCIATED).plain().toArray())
         .isEqualTo(TEXT);
   }
@@ -140,7 +141,7 @@ class CryptoLayerTest {
     for (int bit = 8; bit < 8 * sealed.length; bit++) {
       byte[] forged = sealed.clone();
       forged[bit / 8] ^= (byte) (1 << bit % 8);
-      assertRefused(() -> open(Keyring.of(KEY_A), forged, ASSOCIATED), Refusal.NO_KEY_FITS);
+      assertRefused(() -> open(Keyring.of(KEY_A), forged, ASSOCIATED), CodecRefusal.NO_KEY_FITS);
     }
   }
 
@@ -148,21 +149,22 @@ class CryptoLayerTest {
   void associatedDataAreAuthenticated() {
     byte[] sealed = seal(Keyring.of(KEY_A), 1, nonce(), TEXT, ASSOCIATED);
 
-    assertRefused(() -> open(Keyring.of(KEY_A), sealed, NOTHING), Refusal.NO_KEY_FITS);
+    assertRefused(() -> open(Keyring.of(KEY_A), sealed, NOTHING), CodecRefusal.NO_KEY_FITS);
   }
 
   @Test
   void whatCannotBeEncryptedIsRefusedBeforeAnyKeyIsTried() {
     var ring = Keyring.of(KEY_A);
 
-    assertRefused(() -> open(ring, NOTHING, NOTHING), Refusal.CIPHERTEXT_EMPTY);
+    assertRefused(() -> open(ring, NOTHING, NOTHING), CodecRefusal.CIPHERTEXT_EMPTY);
     assertRefused(
-        () -> open(ring, hex("02" + "00".repeat(60)), NOTHING), Refusal.UNKNOWN_ENCRYPTION_VERSION);
+        () -> open(ring, hex("02" + "00".repeat(60)), NOTHING),
+        CodecRefusal.UNKNOWN_ENCRYPTION_VERSION);
     assertRefused(
-        () -> open(ring, hex("01" + "00".repeat(27)), NOTHING), Refusal.CIPHERTEXT_TOO_SHORT);
+        () -> open(ring, hex("01" + "00".repeat(27)), NOTHING), CodecRefusal.CIPHERTEXT_TOO_SHORT);
     assertRefused(
-        () -> open(ring, hex("00" + "00".repeat(43)), NOTHING), Refusal.CIPHERTEXT_TOO_SHORT);
-    assertRefused(() -> open(ring, hex("01" + "00".repeat(28)), NOTHING), Refusal.NO_KEY_FITS);
+        () -> open(ring, hex("00" + "00".repeat(43)), NOTHING), CodecRefusal.CIPHERTEXT_TOO_SHORT);
+    assertRefused(() -> open(ring, hex("01" + "00".repeat(28)), NOTHING), CodecRefusal.NO_KEY_FITS);
   }
 
   @ParameterizedTest
@@ -174,7 +176,7 @@ class CryptoLayerTest {
     byte[] forged = seal(Keyring.of(KEY_A), 1, nonce(), plain, NOTHING);
     forged[0] = 0;
 
-    assertRefused(() -> open(Keyring.of(KEY_A), forged, NOTHING), Refusal.BAD_PADDING);
+    assertRefused(() -> open(Keyring.of(KEY_A), forged, NOTHING), CodecRefusal.BAD_PADDING);
   }
 
   @Test
@@ -203,7 +205,7 @@ class CryptoLayerTest {
     return new CryptoLayer().open(ring.snapshot(), Buf.of(sealed), associated).plain().toArray();
   }
 
-  private static void assertRefused(Runnable action, Refusal refusal) {
+  private static void assertRefused(Runnable action, CodecRefusal refusal) {
     assertThatThrownBy(action::run)
         .isInstanceOfSatisfying(
             MalformedMessageException.class,

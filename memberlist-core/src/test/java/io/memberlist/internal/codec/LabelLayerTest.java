@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.MalformedMessageException;
-import io.memberlist.internal.wire.Refusal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -112,7 +112,7 @@ class LabelLayerTest {
     assertThatThrownBy(() -> LabelLayer.decode(slow("")))
         .isInstanceOfSatisfying(
             MalformedMessageException.class,
-            e -> assertThat(e.refusal()).isEqualTo(Refusal.END_OF_STREAM));
+            e -> assertThat(e.refusal()).isEqualTo(CodecRefusal.END_OF_STREAM));
   }
 
   @Test
@@ -170,7 +170,7 @@ class LabelLayerTest {
     assertThatThrownBy(() -> LabelLayer.check(own, own, true))
         .isInstanceOfSatisfying(
             MalformedMessageException.class,
-            e -> assertThat(e.refusal()).isEqualTo(Refusal.DOUBLE_LABEL));
+            e -> assertThat(e.refusal()).isEqualTo(CodecRefusal.DOUBLE_LABEL));
   }
 
   @Test

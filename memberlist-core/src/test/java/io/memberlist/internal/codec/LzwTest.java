@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.MalformedMessageException;
-import io.memberlist.internal.wire.Refusal;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
@@ -178,7 +178,7 @@ class LzwTest {
     assertThatThrownBy(() -> decode(hex(data)))
         .isInstanceOfSatisfying(
             MalformedMessageException.class,
-            e -> assertThat(e.refusal()).isEqualTo(Refusal.DECOMPRESS_FAILED));
+            e -> assertThat(e.refusal()).isEqualTo(CodecRefusal.DECOMPRESS_FAILED));
   }
 
   @Test
@@ -189,7 +189,7 @@ class LzwTest {
     assertThatThrownBy(() -> decoder.decode(Buf.of(output), 4999))
         .isInstanceOfSatisfying(
             MalformedMessageException.class,
-            e -> assertThat(e.refusal()).isEqualTo(Refusal.DECOMPRESSED_TOO_LARGE));
+            e -> assertThat(e.refusal()).isEqualTo(CodecRefusal.DECOMPRESSED_TOO_LARGE));
   }
 
   @Test

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.Keyring;
 import io.memberlist.internal.wire.Alive;
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.Message;
 import io.memberlist.internal.wire.MessageWriter;
 import io.memberlist.internal.wire.Nack;
 import io.memberlist.internal.wire.NodeAddress;
-import io.memberlist.internal.wire.Refusal;
 import io.memberlist.internal.wire.User;
 import java.util.Arrays;
 import java.util.List;
@@ -45,19 +45,19 @@ class PacketCodecTest {
   @Test
   void emptyPacketAndEmptyPartsAreRefused() {
     assertThat(RecordingSink.decode(PLAIN, new byte[0]).refusals)
-        .containsExactly(Refusal.EMPTY_MESSAGE);
+        .containsExactly(CodecRefusal.EMPTY_MESSAGE);
 
     var sink = RecordingSink.decode(PLAIN, hex("07 03 0001 0000 0001 08 08"));
 
     assertThat(sink.messages).hasSize(2);
-    assertThat(sink.refusals).containsExactly(Refusal.EMPTY_MESSAGE);
+    assertThat(sink.refusals).containsExactly(CodecRefusal.EMPTY_MESSAGE);
   }
 
   @Test
   void decompressingToNothingIsRefused() {
     var sink = RecordingSink.decode(PLAIN, hex("0982a4416c676f00a3427566a3000302"));
 
-    assertThat(sink.refusals).containsExactly(Refusal.EMPTY_MESSAGE);
+    assertThat(sink.refusals).containsExactly(CodecRefusal.EMPTY_MESSAGE);
   }
 
   @Test
@@ -65,7 +65,8 @@ class PacketCodecTest {
     var sink = RecordingSink.decode(PLAIN, hex("07 04 0001 0002 0002 0001 08 0005 6301 08"));
 
     assertThat(sink.messages).hasSize(2);
-    assertThat(sink.refusals).containsExactly(Refusal.BODY_MALFORMED, Refusal.UNSUPPORTED_TYPE);
+    assertThat(sink.refusals)
+        .containsExactly(CodecRefusal.BODY_MALFORMED, CodecRefusal.UNSUPPORTED_TYPE);
     assertThat(sink.exceptions).allSatisfy(e -> assertThat(e.getStackTrace()).isEmpty());
     assertThat(sink.exceptions.get(1).offset()).isEqualTo(13);
   }
@@ -82,9 +83,9 @@ class PacketCodecTest {
   void sixteenLayersAreAccepted() {
     assertThat(RecordingSink.decode(PLAIN, nested(16)).messages).hasSize(1);
     assertThat(RecordingSink.decode(PLAIN, nested(17)).refusals)
-        .containsExactly(Refusal.NESTED_TOO_DEEPLY);
+        .containsExactly(CodecRefusal.NESTED_TOO_DEEPLY);
     assertThat(RecordingSink.decode(PLAIN, nested(10_000)).refusals)
-        .containsExactly(Refusal.NESTED_TOO_DEEPLY);
+        .containsExactly(CodecRefusal.NESTED_TOO_DEEPLY);
   }
 
   @Test
@@ -97,7 +98,7 @@ class PacketCodecTest {
 
     // the first part is a ping whose body is not even a map
     assertThat(sink.refusals)
-        .containsExactly(Refusal.BODY_MALFORMED, Refusal.DECOMPRESSED_TOO_LARGE);
+        .containsExactly(CodecRefusal.BODY_MALFORMED, CodecRefusal.DECOMPRESSED_TOO_LARGE);
     assertThat(sink.messages).hasSize(1);
   }
 
@@ -109,8 +110,8 @@ class PacketCodecTest {
     var sink =
         RecordingSink.decode(PLAIN, compound(List.of(cut, cut, compressed(new byte[50_000]))));
 
-    assertThat(sink.refusals.get(0)).isEqualTo(Refusal.DECOMPRESS_FAILED);
-    assertThat(sink.refusals.get(2)).isEqualTo(Refusal.DECOMPRESSED_TOO_LARGE);
+    assertThat(sink.refusals.get(0)).isEqualTo(CodecRefusal.DECOMPRESS_FAILED);
+    assertThat(sink.refusals.get(2)).isEqualTo(CodecRefusal.DECOMPRESSED_TOO_LARGE);
   }
 
   @Test
@@ -123,7 +124,8 @@ class PacketCodecTest {
             PLAIN,
             compound(List.of(large, otherAlgorithm, compressed(new byte[] {8, 0, 0, 0, 0}))));
 
-    assertThat(sink.refusals).containsExactly(Refusal.BODY_MALFORMED, Refusal.DECOMPRESS_FAILED);
+    assertThat(sink.refusals)
+        .containsExactly(CodecRefusal.BODY_MALFORMED, CodecRefusal.DECOMPRESS_FAILED);
     assertThat(sink.messages).hasSize(1);
   }
 
@@ -140,7 +142,9 @@ class PacketCodecTest {
 
     assertThat(sink.refusals)
         .containsExactly(
-            Refusal.BODY_MALFORMED, Refusal.DECOMPRESSED_TOO_LARGE, Refusal.BODY_MALFORMED);
+            CodecRefusal.BODY_MALFORMED,
+            CodecRefusal.DECOMPRESSED_TOO_LARGE,
+            CodecRefusal.BODY_MALFORMED);
   }
 
   @Test
@@ -163,7 +167,7 @@ class PacketCodecTest {
     byte[] packet = hex("0b81a55365714e6f05");
 
     assertThat(RecordingSink.decode(settings("", ring, false), packet).refusals)
-        .containsExactly(Refusal.UNKNOWN_ENCRYPTION_VERSION);
+        .containsExactly(CodecRefusal.UNKNOWN_ENCRYPTION_VERSION);
     var lenient = new CodecSettings("", false, ring, false, false, false, 1);
     assertThat(RecordingSink.decode(lenient, packet).messages).containsExactly(new Nack(5));
     assertThat(encode(lenient, List.of(packet), false)).isEqualTo(packet);

@@ -1,8 +1,8 @@
 package io.memberlist.internal.codec;
 
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.Message;
-import io.memberlist.internal.wire.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,7 +10,7 @@ import java.util.List;
 final class RecordingSink implements PacketDecoder.Sink {
 
   final List<Message> messages = new ArrayList<>();
-  final List<Refusal> refusals = new ArrayList<>();
+  final List<CodecRefusal> refusals = new ArrayList<>();
   final List<MalformedMessageException> exceptions = new ArrayList<>();
   int missing;
 

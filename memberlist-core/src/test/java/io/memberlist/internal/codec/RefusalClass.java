@@ -1,6 +1,6 @@
 package io.memberlist.internal.codec;
 
-import io.memberlist.internal.wire.Refusal;
+import io.memberlist.internal.wire.CodecRefusal;
 import java.util.Map;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
@@ -13,12 +13,12 @@ final class RefusalClass {
       Set.of("alive-refused", "address-not-allowed", "ping-for-another-node", "merge-refused");
 
   /** The reference crashed or was silent. Ours have a class. */
-  private static final Map<String, Refusal> OURS =
+  private static final Map<String, CodecRefusal> OURS =
       Map.of(
-          "pub-rejected-65", Refusal.BAD_PADDING,
-          "pub-rejected-streams-38", Refusal.END_OF_STREAM,
-          "pub-rejected-streams-39", Refusal.END_OF_STREAM,
-          "pub-rejected-streams-43", Refusal.PLAINTEXT_EMPTY);
+          "pub-rejected-65", CodecRefusal.BAD_PADDING,
+          "pub-rejected-streams-38", CodecRefusal.END_OF_STREAM,
+          "pub-rejected-streams-39", CodecRefusal.END_OF_STREAM,
+          "pub-rejected-streams-43", CodecRefusal.PLAINTEXT_EMPTY);
 
   /**
    * Double labels need a setting that an inspector has not; an ack is as good an answer as it is a
@@ -38,7 +38,7 @@ final class RefusalClass {
 
   /** Empty if nothing was refused by name. */
   static String of(JsonNode vector) {
-    Refusal ours = OURS.get(vector.get("id").asString());
+    CodecRefusal ours = OURS.get(vector.get("id").asString());
     if (ours != null) {
       return ours.id();
     }

@@ -3,9 +3,9 @@ package io.memberlist.internal.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MessageType;
-import io.memberlist.internal.wire.Refusal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Set;
@@ -34,10 +34,12 @@ class RejectedVectorsTest {
     var sink = RecordingSink.decode(VectorConfig.of(vector).settings(), Vectors.hex(vector));
 
     assertThat(sink.messages).isEmpty();
-    if (RefusalClass.of(vector).equals(Refusal.COMPOUND_TRUNCATED.id())) {
+    if (RefusalClass.of(vector).equals(CodecRefusal.COMPOUND_TRUNCATED.id())) {
       assertThat(sink.missing).isPositive();
     } else {
-      assertThat(sink.refusals).extracting(Refusal::id).containsExactly(RefusalClass.of(vector));
+      assertThat(sink.refusals)
+          .extracting(CodecRefusal::id)
+          .containsExactly(RefusalClass.of(vector));
     }
   }
 
@@ -89,7 +91,7 @@ class RejectedVectorsTest {
       case MessageType.PING -> frame.readPing();
       case MessageType.USER -> frame.readUser();
       case MessageType.PUSH_PULL -> frame.readPushPull();
-      default -> throw Refusal.UNSUPPORTED_TYPE.with("type " + frame.type());
+      default -> throw CodecRefusal.UNSUPPORTED_TYPE.with("type " + frame.type());
     };
   }
 
@@ -98,7 +100,7 @@ class RejectedVectorsTest {
     String refusal = RefusalClass.of(vector);
     JsonNode later = vector.path("reactionOfOtherVersions").path("v0.7.0");
     JsonNode reaction = later.isMissingNode() ? vector.get("reaction") : later;
-    return reaction.has("streamAnswer") || refusal.equals(Refusal.PLAINTEXT_EMPTY.id());
+    return reaction.has("streamAnswer") || refusal.equals(CodecRefusal.PLAINTEXT_EMPTY.id());
   }
 
   @TestFactory

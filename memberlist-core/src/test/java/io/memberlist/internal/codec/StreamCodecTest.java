@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.memberlist.Keyring;
 import io.memberlist.internal.wire.Ack;
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.internal.wire.MalformedMessageException;
 import io.memberlist.internal.wire.MessageType;
 import io.memberlist.internal.wire.NodeAddress;
 import io.memberlist.internal.wire.Ping;
 import io.memberlist.internal.wire.PushNodeState;
-import io.memberlist.internal.wire.Refusal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -148,7 +148,7 @@ class StreamCodecTest {
     "0982a4416c676f00a3427566a200c3, true, STREAM_REFUSED",
     "0982a4416c676f00a3427566a3000302, true, STREAM_REFUSED"
   })
-  void invalidFramesAreRefused(String bytes, boolean answered, Refusal refusal) {
+  void invalidFramesAreRefused(String bytes, boolean answered, CodecRefusal refusal) {
     var codec = codec(settings("", null, false));
 
     assertRefused(() -> codec.accept(stream(hex(bytes))), answered, refusal);
@@ -168,7 +168,7 @@ class StreamCodecTest {
     "0a01400000, false, END_OF_STREAM",
     "0a0000001d0100000000000000000000000000000000000000000000000000000000, true, NO_KEY_FITS"
   })
-  void aNodeWithKeysRefusesInvalidFrames(String bytes, boolean answered, Refusal refusal) {
+  void aNodeWithKeysRefusesInvalidFrames(String bytes, boolean answered, CodecRefusal refusal) {
     var codec = codec(settings("", Keyring.of(KEY), false));
 
     assertRefused(() -> codec.accept(stream(hex(bytes))), answered, refusal);
@@ -187,8 +187,8 @@ class StreamCodecTest {
             Buf.of(hex("0982a4416c676f00a3427566a3000302")),
             new byte[0]);
 
-    assertRefused(() -> codec.accept(stream(frame)), true, Refusal.PLAINTEXT_EMPTY);
-    assertRefused(() -> codec.accept(stream(wrapper)), true, Refusal.STREAM_REFUSED);
+    assertRefused(() -> codec.accept(stream(frame)), true, CodecRefusal.PLAINTEXT_EMPTY);
+    assertRefused(() -> codec.accept(stream(wrapper)), true, CodecRefusal.STREAM_REFUSED);
   }
 
   @Test
@@ -198,7 +198,7 @@ class StreamCodecTest {
 
     assertThat(accept(codec, codec.encodeUser(hex("01"))).readUser()).isEqualTo(hex("01"));
     assertRefused(
-        () -> codec.accept(stream(hex("0a0000000101"))), true, Refusal.CIPHERTEXT_TOO_SHORT);
+        () -> codec.accept(stream(hex("0a0000000101"))), true, CodecRefusal.CIPHERTEXT_TOO_SHORT);
   }
 
   @Test
@@ -209,7 +209,7 @@ class StreamCodecTest {
 
     assertThat(codec.accept(stream(message)).readUser()).isEqualTo(hex("01"));
     assertRefused(
-        () -> codec.accept(stream(codec.labelHeader(), message)), false, Refusal.DOUBLE_LABEL);
+        () -> codec.accept(stream(codec.labelHeader(), message)), false, CodecRefusal.DOUBLE_LABEL);
   }
 
   @ParameterizedTest
@@ -228,7 +228,7 @@ class StreamCodecTest {
     "0681ac5573657253746174654c656ed201400001, USER_STATE_LENGTH_REFUSED",
     "0681ac5573657253746174654c656e05616263, PUSH_PULL_MALFORMED"
   })
-  void invalidPushPullsAreRefused(String bytes, Refusal refusal) throws IOException {
+  void invalidPushPullsAreRefused(String bytes, CodecRefusal refusal) throws IOException {
     var frame = codec(settings("", null, false)).accept(stream(hex(bytes)));
 
     assertRefused(frame::readPushPull, refusal);
@@ -251,7 +251,7 @@ class StreamCodecTest {
     "0881aa557365724d73674c656ed201c9c380, USER_MESSAGE_LENGTH_REFUSED",
     "0881aa557365724d73674c656ed34000000000000000, USER_MESSAGE_LENGTH_REFUSED"
   })
-  void invalidUserMessagesAreRefused(String bytes, Refusal refusal) throws IOException {
+  void invalidUserMessagesAreRefused(String bytes, CodecRefusal refusal) throws IOException {
     var frame = codec(settings("", null, false)).accept(stream(hex(bytes)));
 
     assertRefused(frame::readUser, refusal);
@@ -282,7 +282,7 @@ class StreamCodecTest {
     var frame =
         codec(settings("", null, false)).accept(new SequenceInputStream(stream(header), records));
 
-    assertRefused(frame::readPushPull, Refusal.STREAM_TOO_LARGE);
+    assertRefused(frame::readPushPull, CodecRefusal.STREAM_TOO_LARGE);
   }
 
   @Test
@@ -387,12 +387,12 @@ class StreamCodecTest {
     Object run() throws IOException;
   }
 
-  private static void assertRefused(Action action, boolean answered, Refusal refusal) {
+  private static void assertRefused(Action action, boolean answered, CodecRefusal refusal) {
     assertRefused(action, refusal);
     assertThat(StreamCodec.deservesErrorReply(refusal.with(""))).isEqualTo(answered);
   }
 
-  private static void assertRefused(Action action, Refusal refusal) {
+  private static void assertRefused(Action action, CodecRefusal refusal) {
     assertThatThrownBy(action::run)
         .isInstanceOfSatisfying(
             MalformedMessageException.class, e -> assertThat(e.refusal()).isEqualTo(refusal));

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.memberlist.JoinResult;
 import io.memberlist.SeedFailure;
 import io.memberlist.internal.core.Output.StreamResult;
-import io.memberlist.internal.wire.Refusal;
+import io.memberlist.internal.wire.CodecRefusal;
 import io.memberlist.transport.Address;
 import java.io.EOFException;
 import java.io.IOException;
@@ -207,7 +207,7 @@ class JoinRunTest {
         .isEqualTo("vetoed by MergeDelegate: not you");
     assertThat(failure(new EOFException(), true).reason())
         .isEqualTo("connection closed without an answer (different label or encryption?)");
-    assertThat(failure(Refusal.UNSUPPORTED_TYPE.with("type 99"), true).reason())
+    assertThat(failure(CodecRefusal.UNSUPPORTED_TYPE.with("type 99"), true).reason())
         .isEqualTo("the answer is not memberlist's (is this the right port?)");
     assertThat(failure(new IllegalArgumentException("boom"), true).reason())
         .isEqualTo("failed: boom");

@@ -153,7 +153,7 @@ class MsgpackDialectTest {
         .isInstanceOfSatisfying(
             MalformedMessageException.class,
             e -> {
-              assertThat(e.refusal()).isEqualTo(Refusal.BODY_MALFORMED);
+              assertThat(e.refusal()).isEqualTo(CodecRefusal.BODY_MALFORMED);
               assertThat(e.getStackTrace()).isEmpty();
             });
   }
@@ -184,12 +184,12 @@ class MsgpackDialectTest {
     assertThatThrownBy(() -> ping(body))
         .isInstanceOfSatisfying(
             MalformedMessageException.class,
-            e -> assertThat(e.refusal()).isEqualTo(Refusal.END_OF_STREAM));
+            e -> assertThat(e.refusal()).isEqualTo(CodecRefusal.END_OF_STREAM));
     assertThatThrownBy(
             () -> new MsgpackReader(new ByteArrayInputStream(hex(body))).read(Ping.SCHEMA))
         .isInstanceOfSatisfying(
             MalformedMessageException.class,
-            e -> assertThat(e.refusal()).isEqualTo(Refusal.END_OF_STREAM));
+            e -> assertThat(e.refusal()).isEqualTo(CodecRefusal.END_OF_STREAM));
   }
 
   @Test

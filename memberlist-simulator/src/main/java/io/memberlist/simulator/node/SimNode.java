@@ -351,7 +351,7 @@ public final class SimNode implements NetworkEndpoint {
    * application does that a busy seed has turned away.
    */
   public void joinUntilReached(SimNode... seeds) {
-    new RetryingJoin(this, world, addresses(seeds)).attempt();
+    new SimRetryingJoin(this, world, addresses(seeds)).attempt();
   }
 
   /**

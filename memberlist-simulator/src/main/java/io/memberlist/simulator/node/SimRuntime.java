@@ -57,7 +57,7 @@ final class SimRuntime implements NodeRuntime {
   private final AdvertisedAddress advertised;
   private final int port;
   private final Logs logs;
-  private final StreamDialer dialer;
+  private final SimStreamDialer dialer;
   private final ArrayDeque<ProtocolTask> inputs = new ArrayDeque<>();
   private final LocalNode localNode;
   private final Delivery callbacks;
@@ -88,7 +88,7 @@ final class SimRuntime implements NodeRuntime {
         new AdvertisedAddress(address.ip(), address.port(), "address in the virtual network");
     port = config.bindPort();
     logs = new Logs(this::nanoTime, area -> new SimLog(node, world, area));
-    dialer = new StreamDialer(this, node, world);
+    dialer = new SimStreamDialer(this, node, world);
     localNode = new LocalNode(this, config, Operations.nodeMeta(config), measurements);
     state = localNode.runner().protocol().state();
     callbacks = new Delivery(localNode.callbacks(), 0);

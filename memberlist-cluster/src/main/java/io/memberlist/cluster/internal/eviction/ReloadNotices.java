@@ -4,7 +4,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.internal.eviction.CacheMessage.Reloads;
-import io.memberlist.cluster.internal.standing.Channels;
+import io.memberlist.cluster.internal.standing.BestEffort;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
@@ -53,7 +53,7 @@ final class ReloadNotices {
     told = members;
     if (!newcomers.isEmpty()) {
       for (var reloading : caches.reloading()) {
-        Channels.sendIfRunning(channel, newcomers, new Reloads(reloading).encode());
+        BestEffort.sendIfRunning(channel, newcomers, new Reloads(reloading).encode());
       }
     }
   }

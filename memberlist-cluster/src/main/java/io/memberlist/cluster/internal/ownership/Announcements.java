@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.channel.Channel;
-import io.memberlist.cluster.internal.standing.Channels;
+import io.memberlist.cluster.internal.standing.BestEffort;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -207,7 +207,7 @@ final class Announcements {
 
   private void send(List<String> names, Announcement own, byte type) {
     if (!names.isEmpty()) {
-      Channels.sendIfRunning(channel, names, own.encode(type));
+      BestEffort.sendIfRunning(channel, names, own.encode(type));
     }
   }
 

@@ -14,7 +14,7 @@ import io.memberlist.cluster.RunNowException;
 import io.memberlist.cluster.RunNowException.Reason;
 import io.memberlist.cluster.internal.coordinator.Election;
 import io.memberlist.cluster.internal.coordinator.JobView.AddedBy;
-import io.memberlist.cluster.internal.standing.Channels;
+import io.memberlist.cluster.internal.standing.BestEffort;
 import io.memberlist.internal.FailureWatcher;
 import java.time.Duration;
 import java.time.Instant;
@@ -358,7 +358,7 @@ public final class RunRequests implements ChannelHandler, NodeWatcher, FailureWa
   }
 
   private void tell(String member, RunMessage message) {
-    Channels.sendIfRunning(channel, List.of(member), message.encode());
+    BestEffort.sendIfRunning(channel, List.of(member), message.encode());
   }
 
   private static void failSent(Call call, Reason reason) {

@@ -89,7 +89,7 @@ final class Heartbeat {
 
   private void send(Collection<String> names, byte[] message) {
     if (!names.isEmpty()) {
-      Channels.sendIfRunning(channel, names, message);
+      BestEffort.sendIfRunning(channel, names, message);
     }
   }
 

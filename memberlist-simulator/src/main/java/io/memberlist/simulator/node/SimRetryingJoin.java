@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Simulates an application that retries its join after 1 to 2 s while no seed can be reached. */
-final class RetryingJoin {
+final class SimRetryingJoin {
 
   private static final long PAUSE_NANOS = 1_000_000_000;
   private static final long FIRST_RANDOM_STREAM = -1;
@@ -16,7 +16,7 @@ final class RetryingJoin {
   private final int startCount;
   private final SimRandom jitter;
 
-  RetryingJoin(SimNode node, World world, List<String> seeds) {
+  SimRetryingJoin(SimNode node, World world, List<String> seeds) {
     this.node = node;
     this.world = world;
     this.seeds = seeds;

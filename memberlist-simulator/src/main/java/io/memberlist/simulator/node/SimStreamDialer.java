@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Opens a node's outgoing streams on the virtual network, and queues those above the limit. */
-final class StreamDialer {
+final class SimStreamDialer {
 
   private static final int MAX_OPEN = 64;
 
@@ -31,7 +31,7 @@ final class StreamDialer {
   private final IdleConnections<SimStream> idle;
   private int open;
 
-  StreamDialer(SimRuntime runtime, SimNode node, World world) {
+  SimStreamDialer(SimRuntime runtime, SimNode node, World world) {
     this.runtime = runtime;
     this.node = node;
     this.world = world;

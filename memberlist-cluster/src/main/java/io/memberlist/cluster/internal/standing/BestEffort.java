@@ -4,9 +4,9 @@ import io.memberlist.channel.Channel;
 import java.util.Collection;
 
 /** A helper for sending messages that can safely be dropped once the local node has stopped. */
-public final class Channels {
+public final class BestEffort {
 
-  private Channels() {}
+  private BestEffort() {}
 
   /** Sends a message, unless the node is stopped or the channel is closed. */
   public static void sendIfRunning(Channel channel, Collection<String> members, byte[] message) {

@@ -6,7 +6,7 @@ import io.memberlist.internal.wire.MalformedMessageException.Reason;
  * Every cause for which the codec rejects input, in more detail than the metrics count. Most are
  * error classes of the golden vectors. The command line's {@code decode} prints them.
  */
-public enum Refusal {
+public enum CodecRefusal {
   EMPTY_MESSAGE("empty-message", Reason.DECODE),
   UNSUPPORTED_TYPE("unsupported-type", Reason.UNSUPPORTED),
   BODY_MALFORMED("body-malformed", Reason.DECODE),
@@ -44,7 +44,7 @@ public enum Refusal {
   private final String id;
   private final Reason reason;
 
-  Refusal(String id, Reason reason) {
+  CodecRefusal(String id, Reason reason) {
     this.id = id;
     this.reason = reason;
   }

@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Decodes encryption keys from text. No exception message or cause contains a key. */
-final class KeyText {
+final class KeyDecoder {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.security");
 
@@ -19,7 +19,7 @@ final class KeyText {
   /** The shortest key, 16 bytes, has this many base64 characters without padding. */
   static final int MIN_BASE64_LENGTH = 22;
 
-  private KeyText() {}
+  private KeyDecoder() {}
 
   static byte[] read(String text) {
     var encoded = PREFIX.matcher(PlainText.of(text)).replaceFirst("");
