@@ -15,8 +15,7 @@
  *       io.memberlist.NodeState}, and {@link io.memberlist.NodeDetails} adds what the local node
  *       has observed about it.
  *   <li>Joining: a {@link io.memberlist.JoinResult} says who answered, with a {@link
- *       io.memberlist.SeedFailure} for each seed that did not. {@link io.memberlist.Retryer}
- *       repeats any call, such as a join.
+ *       io.memberlist.SeedFailure} for each seed that did not.
  *   <li>Callbacks: {@link io.memberlist.Delegate} supplies metadata, messages and state. {@link
  *       io.memberlist.EventDelegate}, {@link io.memberlist.ConflictDelegate} and {@link
  *       io.memberlist.PingDelegate} observe, while {@link io.memberlist.AliveDelegate} and {@link

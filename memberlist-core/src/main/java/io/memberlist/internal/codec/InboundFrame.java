@@ -35,7 +35,6 @@ public final class InboundFrame {
   private final MsgpackReader in;
   private final long plainLength;
   private byte @Nullable [] key;
-  private boolean compressed;
 
   private InboundFrame(int type, MsgpackReader in, long plainLength) {
     this.type = type;
@@ -63,15 +62,6 @@ public final class InboundFrame {
   /** Returns the plaintext length if the message was encrypted or compressed, and otherwise -1. */
   public long plainLength() {
     return plainLength;
-  }
-
-  InboundFrame decompressed() {
-    compressed = true;
-    return this;
-  }
-
-  public boolean wasCompressed() {
-    return compressed;
   }
 
   InboundFrame decryptedWith(byte[] key) {

@@ -231,7 +231,7 @@ public final class StreamCodec {
     if (message.isEmpty()) {
       throw CodecRefusal.STREAM_REFUSED.with("the decompressed message is empty");
     }
-    return InboundFrame.of(message).decompressed();
+    return InboundFrame.of(message);
   }
 
   private static void checkLimit(String what, long value, long limit) {
