@@ -33,7 +33,7 @@ public final class WholeFile {
   private WholeFile() {}
 
   /**
-   * Replaces the content of a file.
+   * Replaces the content of a file. The format of the text must allow trailing spaces.
    *
    * @throws IOException if writing failed, in which case the file has its old content
    */
@@ -43,7 +43,7 @@ public final class WholeFile {
 
   /**
    * Like {@link #write(Path, String)}, but never lets the default ACL of the folder give anybody
-   * access. The format of the text must allow trailing spaces.
+   * access.
    */
   public static void writeSecret(Path file, String text) throws IOException {
     write(file, text, groupHasMoreRights(file));
@@ -69,10 +69,8 @@ public final class WholeFile {
     // A blocking FileChannel call fails on a thread that has been interrupted, as at a shutdown.
     boolean interrupted = Thread.interrupted();
     try {
-      if (inPlace) {
+      if (inPlace || Files.isSymbolicLink(target) || !replace(target, bytes)) {
         overwriteInSteps(target, bytes);
-      } else if (Files.isSymbolicLink(target) || !replace(target, bytes)) {
-        overwrite(target, bytes);
       }
     } finally {
       if (interrupted) {
@@ -174,21 +172,10 @@ public final class WholeFile {
    * trailing spaces. A crash between them thus leaves the old or the new text.
    */
   private static void overwriteInSteps(Path file, byte[] bytes) throws IOException {
-    var before = Files.readAllBytes(file);
-    int length = Math.max(before.length, bytes.length);
-    overwrite(file, padded(before.length < length ? before : bytes, length));
-    overwrite(file, bytes);
-  }
-
-  private static byte[] padded(byte[] bytes, int length) {
-    var padded = Arrays.copyOf(bytes, length);
-    Arrays.fill(padded, bytes.length, length, (byte) ' ');
-    return padded;
-  }
-
-  private static void overwrite(Path file, byte[] bytes) throws IOException {
     var before = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+    int length = Math.max(before.length, bytes.length);
     try {
+      writeAndSync(file, padded(before.length < length ? before : bytes, length));
       writeAndSync(file, bytes);
     } catch (IOException e) {
       if (before.length > 0) {
@@ -196,6 +183,12 @@ public final class WholeFile {
       }
       throw e;
     }
+  }
+
+  private static byte[] padded(byte[] bytes, int length) {
+    var padded = Arrays.copyOf(bytes, length);
+    Arrays.fill(padded, bytes.length, length, (byte) ' ');
+    return padded;
   }
 
   /** Truncates last, so that a file that is written in place is never empty. */
