@@ -1,12 +1,18 @@
 package io.memberlist.cluster;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.memberlist.internal.FailureWatcher;
+import io.memberlist.internal.Ticking;
+import io.memberlist.internal.UntrustedText;
 import org.junit.jupiter.api.Test;
 
 /** The module must run in plain Java and in a simulation. */
@@ -36,7 +42,14 @@ class ArchitectureTest {
     noClasses()
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("io.memberlist.internal.*..", "io.memberlist.spring..")
+        .resideInAPackage("io.memberlist.spring..")
+        .check(MODULE);
+    noClasses()
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage("io.memberlist.internal..")
+                .and(not(belongToAnyOf(FailureWatcher.class, Ticking.class, UntrustedText.class))))
+        .because("docs/dev/architecture.md gives the reasons for these three only")
         .check(MODULE);
   }
 
