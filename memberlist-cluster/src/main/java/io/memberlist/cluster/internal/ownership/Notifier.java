@@ -1,7 +1,7 @@
 package io.memberlist.cluster.internal.ownership;
 
-import io.memberlist.channel.Channel;
 import io.memberlist.cluster.OwnershipChange;
+import io.memberlist.cluster.internal.NodeExecutor;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,21 +11,21 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Notifies the application's listener of ownership changes. The listener runs on a separate
- * channel, used as a serial executor, so that it cannot delay ownership decisions. Changes that
- * occur while the listener is busy are merged into one notification.
+ * Notifies the application's listener of ownership changes. The listener runs on an executor of its
+ * own, so that it cannot delay ownership decisions. Changes that occur while the listener is busy
+ * are merged into one notification.
  */
 final class Notifier {
 
-  private final Channel lane;
+  private final NodeExecutor executor;
   private final ApplicationOwners owners;
   private final Consumer<OwnershipChange> listener;
   private final AtomicBoolean due = new AtomicBoolean();
   private final AtomicBoolean keysMoved = new AtomicBoolean();
   private final Map<String, Set<Integer>> reported = new HashMap<>();
 
-  Notifier(Channel lane, ApplicationOwners owners, Consumer<OwnershipChange> listener) {
-    this.lane = lane;
+  Notifier(NodeExecutor executor, ApplicationOwners owners, Consumer<OwnershipChange> listener) {
+    this.executor = executor;
     this.owners = owners;
     this.listener = listener;
   }
@@ -33,7 +33,7 @@ final class Notifier {
   /** Resubmits a pending notification, whose task was dropped when the node stopped. */
   void started() {
     if (due.get()) {
-      lane.execute(this::deliver);
+      executor.execute(this::deliver);
     }
   }
 
@@ -44,7 +44,7 @@ final class Notifier {
 
   void shardsMayHaveMoved() {
     if (!due.getAndSet(true)) {
-      lane.execute(this::deliver);
+      executor.execute(this::deliver);
     }
   }
 
@@ -59,7 +59,7 @@ final class Notifier {
   }
 
   void close() {
-    lane.close();
+    executor.close();
   }
 
   /** Tells the listener, on the calling thread, that keys have changed owners. */

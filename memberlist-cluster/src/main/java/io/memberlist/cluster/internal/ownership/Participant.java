@@ -9,6 +9,7 @@ import io.memberlist.channel.NodeWatcher;
 import io.memberlist.channel.Refusal;
 import io.memberlist.cluster.ManagedOwnership.Status;
 import io.memberlist.cluster.OwnershipChange;
+import io.memberlist.cluster.internal.NodeExecutor;
 import io.memberlist.cluster.internal.standing.QuorumGuard;
 import java.io.IOException;
 import java.util.Collection;
@@ -99,8 +100,7 @@ final class Participant implements ChannelHandler, NodeWatcher, QuorumGuard.User
     takeover =
         new Takeover(
             local, settings.takeoverDelay(), delay -> channel.schedule(delay, this::decide));
-    notifier =
-        new Notifier(node.channel(CHANNEL + ".listener", ChannelHandler.NONE), own, listener);
+    notifier = new Notifier(NodeExecutor.open(node, CHANNEL + ".listener"), own, listener);
   }
 
   ApplicationOwners ownApplication() {

@@ -1,8 +1,7 @@
 package io.memberlist.cluster.internal.request;
 
 import io.memberlist.Memberlist;
-import io.memberlist.channel.Channel;
-import io.memberlist.channel.ChannelHandler;
+import io.memberlist.cluster.internal.NodeExecutor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tasks concurrently on the node's worker threads. A channel runs one task at a time, so this
- * class opens one channel per concurrent task, and uses it only as an executor.
+ * Runs tasks concurrently on the node's worker threads. A {@link NodeExecutor} runs one task at a
+ * time, so this class opens one for each concurrent task.
  *
  * <p>A task may exceed the concurrency limit if no task of its kind is running, so that slow tasks
  * of one kind cannot starve the others. This does not apply to a limit of one, which is taken to
@@ -42,8 +41,8 @@ final class Workers {
   private final Memberlist node;
   private final String name;
   private final int limit;
-  private final List<Channel> all = new ArrayList<>();
-  private final ArrayDeque<Channel> idle = new ArrayDeque<>();
+  private final List<NodeExecutor> all = new ArrayList<>();
+  private final ArrayDeque<NodeExecutor> idle = new ArrayDeque<>();
   private final ArrayDeque<Task> waiting = new ArrayDeque<>();
   private final Map<String, Integer> countedByKind = new HashMap<>();
   private final ScopedValue<Turn> current = ScopedValue.newInstance();
@@ -165,14 +164,14 @@ final class Workers {
     });
   }
 
-  private void end(Turn turn, Channel worker) {
+  private void end(Turn turn, NodeExecutor worker) {
     turn.ended = true;
     if (turn.generation == generation) {
       idle.add(worker);
     }
   }
 
-  private Channel takeWorker() {
+  private NodeExecutor takeWorker() {
     int number;
     synchronized (this) {
       var worker = idle.pollLast();
@@ -181,7 +180,7 @@ final class Workers {
       }
       number = ++opened;
     }
-    var worker = node.channel(name + "." + number, ChannelHandler.NONE);
+    var worker = NodeExecutor.open(node, name + "." + number);
     synchronized (this) {
       all.add(worker);
     }
@@ -199,10 +198,10 @@ final class Workers {
   }
 
   void close() {
-    List<Channel> workers;
+    List<NodeExecutor> workers;
     synchronized (this) {
       workers = List.copyOf(all);
     }
-    workers.forEach(Channel::close);
+    workers.forEach(NodeExecutor::close);
   }
 }

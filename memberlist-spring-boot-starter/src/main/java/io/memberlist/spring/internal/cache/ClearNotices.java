@@ -3,11 +3,10 @@ package io.memberlist.spring.internal.cache;
 import static java.util.stream.Collectors.joining;
 
 import io.memberlist.Memberlist;
-import io.memberlist.channel.Channel;
-import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
 import io.memberlist.cluster.internal.CodeRun;
 import io.memberlist.cluster.internal.CodeRun.Runners;
+import io.memberlist.cluster.internal.NodeExecutor;
 import io.memberlist.spring.cluster.CacheClearedEvent;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,11 +26,8 @@ final class ClearNotices implements AutoCloseable {
   private final Object source;
   private final ApplicationEventPublisher publisher;
 
-  /**
-   * A channel that carries no messages. It only supplies a worker thread, on which listeners may
-   * block.
-   */
-  private final Channel channel;
+  /** Calls the listeners, which may block. */
+  private final NodeExecutor executor;
 
   /**
    * The notices not yet published. While one waits, further clears with the same cache and cause
@@ -42,7 +38,7 @@ final class ClearNotices implements AutoCloseable {
   ClearNotices(Memberlist node, Object source, ApplicationEventPublisher publisher) {
     this.source = source;
     this.publisher = publisher;
-    this.channel = node.channel("memberlist.caches.listeners", ChannelHandler.NONE);
+    this.executor = NodeExecutor.open(node, "memberlist.caches.listeners");
   }
 
   /** Reports that the caches were cleared, without waiting for the listeners. */
@@ -56,7 +52,7 @@ final class ClearNotices implements AutoCloseable {
     synchronized (waiting) {
       caches.forEach(cache -> waiting.add(new Notice(cache, cause)));
     }
-    channel.execute(this::publishWaiting);
+    executor.execute(this::publishWaiting);
   }
 
   private void publishWaiting() {
@@ -77,6 +73,6 @@ final class ClearNotices implements AutoCloseable {
   /** Stops publishing events. */
   @Override
   public void close() {
-    channel.close();
+    executor.close();
   }
 }

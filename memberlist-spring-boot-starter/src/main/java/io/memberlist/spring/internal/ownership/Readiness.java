@@ -1,10 +1,9 @@
 package io.memberlist.spring.internal.ownership;
 
 import io.memberlist.Memberlist;
-import io.memberlist.channel.Channel;
-import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.NodeWatcher;
 import io.memberlist.cluster.ManagedOwnership;
+import io.memberlist.cluster.internal.NodeExecutor;
 import io.memberlist.spring.event.MemberlistFailedEvent;
 import io.memberlist.spring.internal.beans.OwnListener;
 import io.memberlist.spring.internal.config.checks.Durations;
@@ -43,7 +42,7 @@ final class Readiness implements SmartApplicationListener, OwnListener, NodeWatc
   private final ManagedOwnership ownership;
   private final InstanceState state;
   private final ApplicationContext context;
-  private final Channel timers;
+  private final NodeExecutor timers;
   private final boolean hasSeeds;
   private final Duration joinWait;
 
@@ -77,7 +76,7 @@ final class Readiness implements SmartApplicationListener, OwnListener, NodeWatc
         Binder.get(context.getEnvironment())
             .bind(JOIN_WAIT, Duration.class)
             .orElseGet(() -> Duration.ofMinutes(1));
-    timers = node.channel("memberlist.ownership.readiness", ChannelHandler.NONE);
+    timers = NodeExecutor.open(node, "memberlist.ownership.readiness");
   }
 
   void follow() {

@@ -6,7 +6,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.NodeMetadataException;
 import io.memberlist.Tags;
 import io.memberlist.channel.Channel;
-import io.memberlist.channel.ChannelHandler;
+import io.memberlist.cluster.internal.NodeExecutor;
 import io.memberlist.internal.UntrustedText;
 import io.memberlist.spring.autoconfigure.NodeTags;
 import io.memberlist.spring.internal.instances.ServiceTags;
@@ -45,7 +45,7 @@ public final class AnnouncedTags {
 
   // Transient, so that a JSON mapper that reads fields does not reach the node.
   private transient @Nullable Memberlist watched;
-  private transient @Nullable Channel timers;
+  private transient @Nullable NodeExecutor timers;
   private transient Channel.@Nullable Timer warning;
 
   /** Creates an instance with the given initial application tags. */
@@ -108,7 +108,7 @@ public final class AnnouncedTags {
       warning = null;
     } else if (!announced && warning == null && watched != null && watched.status() == RUNNING) {
       try {
-        timers = timers != null ? timers : watched.channel("memberlist.tags", ChannelHandler.NONE);
+        timers = timers != null ? timers : NodeExecutor.open(watched, "memberlist.tags");
         warning = timers.schedule(Duration.ofSeconds(30), this::warnOnce);
       } catch (IllegalStateException | UnsupportedOperationException _) {
         watched = null; // Skip the warning: its timer needs a channel, which this node lacks.

@@ -1,8 +1,7 @@
 package io.memberlist.spring.internal.node.tags;
 
 import io.memberlist.Memberlist;
-import io.memberlist.channel.Channel;
-import io.memberlist.channel.ChannelHandler;
+import io.memberlist.cluster.internal.NodeExecutor;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,14 +18,14 @@ final class NeverReady {
 
   static final Duration PATIENCE = Duration.ofMinutes(1);
 
-  private @Nullable Channel timers;
+  private @Nullable NodeExecutor timers;
   private volatile boolean over;
 
   /** Starts the timer, unless it has been started or ended before. The node must be running. */
   synchronized void watch(Memberlist node) {
     if (!over && timers == null) {
       try {
-        timers = node.channel("memberlist.announcement", ChannelHandler.NONE);
+        timers = NodeExecutor.open(node, "memberlist.announcement");
         timers.schedule(PATIENCE, this::warn);
       } catch (IllegalStateException | UnsupportedOperationException e) {
         log.debug("The start is not watched, because this node offers no channel", e);

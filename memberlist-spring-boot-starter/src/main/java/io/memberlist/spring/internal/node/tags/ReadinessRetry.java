@@ -1,15 +1,14 @@
 package io.memberlist.spring.internal.node.tags;
 
 import io.memberlist.Memberlist;
-import io.memberlist.channel.Channel;
-import io.memberlist.channel.ChannelHandler;
+import io.memberlist.cluster.internal.NodeExecutor;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Retries starting a {@link ReadinessGroup} whose thread could not be created. It uses a channel's
+ * Retries starting a {@link ReadinessGroup} whose thread could not be created. It uses the node's
  * timer, because that timer waits for a worker thread instead of failing.
  */
 final class ReadinessRetry {
@@ -18,7 +17,7 @@ final class ReadinessRetry {
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  private volatile @Nullable Channel timers;
+  private volatile @Nullable NodeExecutor timers;
 
   /**
    * Schedules the attempt after a pause. The caller must not hold a monitor, because that could
@@ -28,7 +27,7 @@ final class ReadinessRetry {
     try {
       var open = timers;
       if (open == null) {
-        open = node.channel("memberlist.readiness", ChannelHandler.NONE);
+        open = NodeExecutor.open(node, "memberlist.readiness");
         timers = open;
       }
       open.schedule(PAUSE, attempt);
