@@ -8,7 +8,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** The clean-up that {@code docs/spring-boot.md} shows. */
+/** The clean-up that {@code docs/reference/spring-boot.md} shows. */
 @Component
 class AbandonedWork {
 

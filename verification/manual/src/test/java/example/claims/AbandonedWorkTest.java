@@ -111,7 +111,7 @@ class AbandonedWorkTest {
   void thePageShowsTheClassThatRuns() {
     var source = Pages.read(Path.of("src/test/java/example/claims/AbandonedWork.java"));
 
-    assertThat(Pages.read("spring-boot.md"))
+    assertThat(Pages.read("reference/spring-boot.md"))
         .contains(source.substring(source.indexOf("@Component")));
   }
 }

@@ -3,7 +3,7 @@
  * called a link, whose frames travel in an extra field of pings and acks that other implementations
  * ignore. {@code Sender} and {@code Receiver} are its two ends. The clock, the threads and the
  * network come from a {@code ChannelHost}. The protocol is specified in §23 of {@code
- * docs/dev/protocol.md}.
+ * docs/dev/extensions.md}.
  *
  * <h2>Terms</h2>
  *

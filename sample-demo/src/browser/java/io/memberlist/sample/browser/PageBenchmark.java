@@ -34,7 +34,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /**
  * What an open page costs the application, with 500 members, 20 changes and 200 messages a second.
  * CPU time is that of the page's threads, writing to the connection included, so that other work on
- * the machine matters little; limits of time are three times the aims. {@code docs/figures.md} has
+ * the machine matters little; limits of time are three times the aims. {@code docs/reference/figures.md} has
  * the figures, and {@code docs/dev/measuring.md} the command.
  */
 class PageBenchmark {

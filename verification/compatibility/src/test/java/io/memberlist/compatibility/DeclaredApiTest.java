@@ -62,9 +62,11 @@ class DeclaredApiTest {
   /** Returns the code spans and blocks of the manual, since prose may use a name as a mere word. */
   private static String codeInTheManual() throws IOException {
     var text = new StringBuilder(Files.readString(ROOT.resolve("README.md")));
-    try (var pages = Files.newDirectoryStream(ROOT.resolve("docs"), "*.md")) {
-      for (var page : pages) {
-        text.append(Files.readString(page));
+    for (var folder : List.of("docs", "docs/reference")) {
+      try (var pages = Files.newDirectoryStream(ROOT.resolve(folder), "*.md")) {
+        for (var page : pages) {
+          text.append(Files.readString(page));
+        }
       }
     }
     return CODE.matcher(text).results().map(MatchResult::group).collect(joining("\n"));

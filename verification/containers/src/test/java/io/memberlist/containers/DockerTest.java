@@ -35,7 +35,7 @@ class DockerTest {
 
   @Test
   void theReplicasOfComposeRunEachJobOnceThroughAStartAKillAndARecreate() throws IOException {
-    host.write("compose.yaml", Manual.example("deployment.md", "replicas: 3"));
+    host.write("compose.yaml", Manual.example("reference/deployment.md", "replicas: 3"));
     var containers =
         new Replicas(
             host,
@@ -81,7 +81,7 @@ class DockerTest {
 
   @Test
   void anApplicationJoinsTheContainerOfTestcontainers() throws IOException {
-    var example = Manual.example("test-kit.md", "@ServiceConnection");
+    var example = Manual.example("reference/testing.md", "@ServiceConnection");
     host.write("Containers.java", "import org.springframework.context.annotation.*;\n" + example);
     var source = host.folder().resolve("Containers.java").toString();
     var javac = ToolProvider.getSystemJavaCompiler();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class LostCallsBenchmark {
 
   private static final int WINDOW_SECONDS = 30;
-  private static final Path FIGURES = Path.of("../../docs/figures.md");
+  private static final Path FIGURES = Path.of("../../docs/reference/figures.md");
 
   /** Saved after every row, so that an interrupted run is not in vain. */
   private static final Path KEPT = Path.of("target/lost-calls.md");

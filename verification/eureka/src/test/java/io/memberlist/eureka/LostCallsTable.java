@@ -67,7 +67,7 @@ final class LostCallsTable {
   /** Returns the README's sentence. */
   String quotation() {
     return ("At %d calls a second without retries, a rolling restart"
-            + " [loses](docs/figures.md#lost-calls) %.0f calls, against %.0f with Eureka and %.0f"
+            + " [loses](docs/reference/figures.md#lost-calls) %.0f calls, against %.0f with Eureka and %.0f"
             + " with a tuned Eureka.")
         .formatted(
             Fleet.CALLS_PER_SECOND,

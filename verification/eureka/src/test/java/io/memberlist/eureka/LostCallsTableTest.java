@@ -15,7 +15,7 @@ class LostCallsTableTest {
 
   @Test
   void aRepeatedRowReplacesOnlyItsOwnCells(@TempDir Path folder) throws IOException {
-    var page = Files.copy(Path.of("../../docs/figures.md"), folder.resolve("figures.md"));
+    var page = Files.copy(Path.of("../../docs/reference/figures.md"), folder.resolve("figures.md"));
     var first = new LostCallsTable("");
     first.put(Row.KILL, Registry.MEMBERS, List.of("7", "0 (2 slow)"));
     first.put(Row.KILL, Registry.TUNED, List.of("100+"));

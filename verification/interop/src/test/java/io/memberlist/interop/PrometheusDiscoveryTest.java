@@ -30,7 +30,7 @@ class PrometheusDiscoveryTest {
       throws IOException {
     var program = Externals.PROMETHEUS.require();
     var jar = SampleProcess.requireJar();
-    var scraping = Readme.read("docs/calls.md").snippet("text", "http_sd_configs");
+    var scraping = Readme.read("docs/reference/calls.md").snippet("text", "http_sd_configs");
     var settings =
         Files.writeString(
             folder.resolve("prometheus.yml"),

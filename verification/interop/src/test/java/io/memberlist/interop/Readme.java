@@ -39,9 +39,11 @@ final class Readme {
   /** All pages for users and the commands behind their figures, as one. */
   static Readme manual() throws IOException {
     var all = new StringBuilder(read().text).append(read("docs/dev/measuring.md").text);
-    try (var pages = Files.newDirectoryStream(ROOT.resolve("docs"), "*.md")) {
-      for (var page : pages) {
-        all.append(Files.readString(page));
+    for (var folder : List.of("docs", "docs/reference")) {
+      try (var pages = Files.newDirectoryStream(ROOT.resolve(folder), "*.md")) {
+        for (var page : pages) {
+          all.append(Files.readString(page));
+        }
       }
     }
     return new Readme(all.toString());

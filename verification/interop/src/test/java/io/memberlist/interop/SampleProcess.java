@@ -59,8 +59,8 @@ final class SampleProcess implements AutoCloseable {
   }
 
   /**
-   * What {@code sample-app/README.md} or {@code docs/go-peers.md} says, with another loopback
-   * address instead of 127.0.0.1, so that nobody else's ports are in the way.
+   * What {@code sample-app/README.md} or {@code docs/reference/go-peers.md} says, with another
+   * loopback address instead of 127.0.0.1, so that nobody else's ports are in the way.
    *
    * @param part by which the command is recognised
    */
@@ -82,7 +82,7 @@ final class SampleProcess implements AutoCloseable {
 
   /** Commands that start the jar, each on one line and once. */
   private static List<String> documentedCommands() {
-    return Stream.of("sample-app/README.md", "docs/go-peers.md")
+    return Stream.of("sample-app/README.md", "docs/reference/go-peers.md")
         .map(SampleProcess::read)
         .flatMap(text -> text.replace("\\\n", " ").lines())
         .filter(line -> line.startsWith(COMMAND))

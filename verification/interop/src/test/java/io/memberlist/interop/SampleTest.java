@@ -12,9 +12,9 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * The commands of {@code sample-app/README.md} and {@code docs/go-peers.md}: applications among
- * themselves, and among other programs. One after the other, since each starts processes that need
- * a core for some seconds.
+ * The commands of {@code sample-app/README.md} and {@code docs/reference/go-peers.md}: applications
+ * among themselves, and among other programs. One after the other, since each starts processes that
+ * need a core for some seconds.
  */
 @Execution(ExecutionMode.SAME_THREAD)
 class SampleTest {

@@ -145,7 +145,7 @@ final class UserBuilds {
     var settings = new StringBuilder();
     for (var boot : bootVersions) {
       var lines =
-          Readme.read("docs/builds.md")
+          Readme.read("docs/reference/builds.md")
               .snippet("groovy", GROUP + ":memberlist-spring-boot-starter")
               .replaceAll("(:memberlist-[\\w-]+:)[\\w.-]+", "$1" + VERSION);
       write("gradle-" + boot + "/build.gradle", GRADLE_PROJECT.formatted(lines, boot));

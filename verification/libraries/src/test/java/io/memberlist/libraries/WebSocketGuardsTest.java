@@ -120,7 +120,8 @@ class WebSocketGuardsTest {
   /** Compiles the class {@code Presence} as the manual prints it. */
   private static void compilePresence(Path folder) throws IOException {
     var recipe =
-        Stream.of(Files.readString(Path.of("../../docs/websocket.md")).split("```(java)?"))
+        Stream.of(
+                Files.readString(Path.of("../../docs/reference/websocket.md")).split("```(java)?"))
             .filter(block -> block.contains("class Presence"))
             .findFirst()
             .orElseThrow();

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.memberlist.manual.Pages;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -13,11 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/cli.md} shows every command, and all pages call commands that exist. */
+/** {@code docs/reference/cli.md} shows every command, and all pages call commands that exist. */
 class CommandsPageTest {
 
   private static final Path ROOT = Pages.ROOT;
-  private static final Path PAGE = ROOT.resolve("docs/cli.md");
+  private static final Path PAGE = ROOT.resolve("docs/reference/cli.md");
   private static final Pattern CALL =
       Pattern.compile(
           "(?:^java -jar memberlist-cli/target/memberlist-cli\\.jar |(?:^|`|\\| )memberlist )"
@@ -32,7 +30,7 @@ class CommandsPageTest {
 
   /** Only parsed: what they do needs a cluster, a capture or hours. Not those with placeholders. */
   @Test
-  void everyCommandOnThePagesHasTheseOptions() throws IOException {
+  void everyCommandOnThePagesHasTheseOptions() {
     var calls = calls();
     assertThat(calls).hasSizeGreaterThan(10);
 
@@ -45,14 +43,12 @@ class CommandsPageTest {
     }
   }
 
-  private static List<String> calls() throws IOException {
-    try (var files = Files.list(ROOT.resolve("docs"))) {
-      var pages =
-          Stream.concat(
-              Stream.of(ROOT.resolve("README.md")),
-              files.filter(file -> file.toString().endsWith(".md")));
-      return pages.flatMap(CommandsPageTest::calls).distinct().toList();
-    }
+  private static List<String> calls() {
+    return Stream.of(List.of("../README.md"), Pages.in(""), Pages.in("reference/"))
+        .flatMap(List::stream)
+        .flatMap(page -> calls(Pages.path(page)))
+        .distinct()
+        .toList();
   }
 
   private static Stream<String> calls(Path page) {

@@ -85,7 +85,7 @@ class MetersPageTest {
   @Test
   void theTableOfThePageHasAllNamesAndNoOthers() {
     var documented =
-        Pages.read("monitoring.md")
+        Pages.read("reference/monitoring.md")
             .lines()
             .map(TABLE_ROW::matcher)
             .filter(Matcher::find)

@@ -20,7 +20,7 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What {@code docs/testing.md} says about mocks. */
+/** What {@code docs/testing.md} and its reference say about mocks. */
 @Tag("long")
 @DirtiesContext
 @SpringBootTest(

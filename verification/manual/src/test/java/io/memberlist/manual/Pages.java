@@ -16,7 +16,10 @@ public final class Pages {
 
   private static final Path FOLDER = ROOT.resolve("docs");
 
-  /** Their names, and that of the page with the commands behind the figures. */
+  /**
+   * The names of the guide's and the reference's pages, and that of the page with the commands
+   * behind the figures.
+   */
   static final List<String> ALL = names();
 
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
@@ -24,9 +27,19 @@ public final class Pages {
   private Pages() {}
 
   private static List<String> names() {
-    try (var files = Files.list(FOLDER)) {
-      var pages = files.map(file -> file.getFileName().toString()).filter(n -> n.endsWith(".md"));
-      return Stream.concat(pages.sorted(), Stream.of("dev/measuring.md")).toList();
+    return Stream.of(in(""), in("reference/"), List.of("dev/measuring.md"))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Returns the names of the pages in a folder below {@code docs}. */
+  public static List<String> in(String folder) {
+    try (var files = Files.list(FOLDER.resolve(folder))) {
+      return files
+          .map(file -> folder + file.getFileName())
+          .filter(name -> name.endsWith(".md"))
+          .sorted()
+          .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -15,12 +15,12 @@ import org.springframework.boot.json.JsonParserFactory;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /**
- * The table of all properties in {@code docs/configuration.md} is made from what editors show.
- * {@code -Ddocs=write} writes it anew.
+ * The table of all properties in {@code docs/reference/configuration.md} is made from what editors
+ * show. {@code -Ddocs=write} writes it anew.
  */
 class PropertiesTableTest {
 
-  private static final String PAGE = "configuration.md";
+  private static final String PAGE = "reference/configuration.md";
   private static final String BEGIN = "<!-- properties: begin -->\n";
   private static final String END = "<!-- properties: end -->";
   private static final Pattern DEFAULT = Pattern.compile("(?s)(.*?)\\s*Default: (.+?)\\.?");

@@ -256,7 +256,7 @@ class ReadmeStartTest {
   @Test
   void theTrainingRunNeedsNoKeyButARealStartDoes() throws Exception {
     var training =
-        blocks("shell", Pages.read("deployment.md"))
+        blocks("shell", Pages.read("reference/deployment.md"))
             .flatMap(String::lines)
             .filter(command -> command.contains("spring.context.exit"))
             .findFirst()

@@ -35,7 +35,6 @@ class ReferencesTest {
   private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
   private static final Pattern NAME =
       Pattern.compile("(?<![\\w.])memberlist\\.[a-z][a-z0-9.-]*[a-z0-9](?![(\\w])");
-  private static final Path PROTOCOL = ROOT.resolve("docs/dev/protocol.md");
 
   /** A section, or the number of a difference or quirk. */
   private static final Pattern NUMBERED =
@@ -48,7 +47,13 @@ class ReferencesTest {
   static Stream<Path> pages() throws IOException {
     try (var files = Files.walk(ROOT.resolve("docs"))) {
       return Stream.concat(
-          Stream.of(ROOT.resolve("README.md"), ROOT.resolve("CHANGELOG.md")),
+          Stream.of(
+                  "README.md",
+                  "CHANGELOG.md",
+                  "CONTRIBUTING.md",
+                  "SECURITY.md",
+                  "sample-app/README.md")
+              .map(ROOT::resolve),
           files.filter(file -> file.toString().endsWith(".md")))
           .toList()
           .stream();
@@ -75,25 +80,42 @@ class ReferencesTest {
 
     assertThat(Stream.concat(Stream.of("../README.md"), Pages.ALL.stream()))
         .filteredOn(page -> commit.matcher(Pages.read(page)).find())
-        .containsExactly("releases.md");
+        .containsExactly("reference/releases.md");
   }
 
   @Test
-  void everySectionOfTheLimitsBeginsWithWhatCanFailSilently() {
-    var sections = Stream.of(Pages.read("limits.md").split("(?m)^## ")).skip(1);
+  void theReadmeListsEveryPageForUsers() {
+    var index = Pages.read("../README.md").split("(?m)^## The manual$", 2)[1];
+
+    assertThat(Stream.concat(Pages.in("").stream(), Pages.in("reference/").stream()))
+        .isNotEmpty()
+        .allSatisfy(page -> assertThat(index).contains("(docs/" + page + ")"));
+  }
+
+  /** Limits that are few enough to need no headings are exempt. */
+  @Test
+  void theLimitsOfEachTopicBeginWithWhatCanFailSilently() {
+    var sections =
+        Pages.in("reference/").stream()
+            .flatMap(page -> Stream.of(Pages.read(page).split("(?m)^## ")))
+            .filter(section -> section.startsWith("Limits\n") && section.contains("\n### "));
 
     assertThat(sections)
-        .isNotEmpty()
+        .hasSizeGreaterThan(10)
         .allSatisfy(section ->
-            assertThat(section.lines().filter(line -> line.matches("(#|- |\\|).*")))
-                .as(section.lines().findFirst().orElseThrow())
+            assertThat(section.lines().filter(line -> line.startsWith("### ")))
                 .startsWith("### What can fail silently"));
   }
 
   @Test
-  void theLimitsBeginWithWhatEveryUserHas() {
-    assertThat(Pages.read("limits.md").lines().filter(line -> line.startsWith("## ")))
-        .startsWith("## Membership", "## Seeds", "## Security", "## Startup and shutdown");
+  void everyPageThatTheSourcesNameExists() throws IOException {
+    var page = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
+
+    for (var file : allSources()) {
+      assertThat(page.matcher(Pages.read(file)).results().map(MatchResult::group))
+          .as(file.toString())
+          .allMatch(name -> Files.exists(ROOT.resolve(name)));
+    }
   }
 
   private static String target(MatchResult link) {
@@ -102,17 +124,24 @@ class ReferencesTest {
 
   @Test
   void everySectionOfTheProtocolThatCommentsNameExists() throws IOException {
-    var known = numbers(PROTOCOL, NUMBERED);
+    var known = new HashSet<>(numbers(Pages.path("dev/protocol.md"), NUMBERED));
+    known.addAll(numbers(Pages.path("dev/extensions.md"), NUMBERED));
 
-    assertThat(known).contains("9.3", "D12", "Q1");
+    assertThat(known).contains("9.3", "23.1", "D12", "Q1");
+    for (var file : allSources()) {
+      assertThat(numbers(file, REFERENCE)).as(file.toString()).isSubsetOf(known);
+    }
+  }
+
+  private static List<Path> allSources() throws IOException {
+    var files = new ArrayList<Path>();
     try (var modules =
         Files.find(ROOT, 2, (each, attributes) -> Files.exists(each.resolve("pom.xml")))) {
       for (var module : modules.toList()) {
-        for (var file : sources(module)) {
-          assertThat(numbers(file, REFERENCE)).as(file.toString()).isSubsetOf(known);
-        }
+        files.addAll(sources(module));
       }
     }
+    return files;
   }
 
   /**
@@ -137,7 +166,8 @@ class ReferencesTest {
         }
       }
     }
-    var page = Pages.read("troubleshooting.md").split("## The application does not start", 2)[0];
+    var page =
+        Pages.read("reference/troubleshooting.md").split("## The application does not start", 2)[0];
 
     var quoted =
         CODE.matcher(page)
@@ -200,7 +230,7 @@ class ReferencesTest {
     known.addAll(Set.of("memberlist.cmd", "memberlist.jsa")); // files of the command line
     known.add("memberlist.dismissals"); // a channel
 
-    var bounds = Stream.of("dev/advice.md", "dev/live-page.md");
+    var bounds = Stream.of("dev/live-page.md");
     for (var page : Stream.concat(Pages.ALL.stream(), bounds).toList()) {
       var named = NAME.matcher(withoutJava(page)).results().map(MatchResult::group).distinct();
       assertThat(named.filter(name -> !isKnown(name, known))).as(page).isEmpty();

@@ -52,7 +52,7 @@ class RequestsPageTest {
   static void compile(@TempDir Path folder) throws Exception {
     var snippets =
         Pages.blocks("java").stream()
-            .filter(block -> block.page().equals("requests.md"))
+            .filter(block -> block.page().endsWith("requests.md"))
             .map(block -> block.text().replace("\nclass ", "\nstatic class "))
             .collect(Collectors.joining());
     assertThat(Javac.errors(List.of(SnippetsTest.source("Page", snippets)), folder)).isEmpty();

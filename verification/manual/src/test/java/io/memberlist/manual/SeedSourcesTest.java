@@ -24,7 +24,8 @@ class SeedSourcesTest {
 
   private static String block(String language, String containing) {
     return Pages.blocks(language).stream()
-        .filter(block -> block.page().equals("deployment.md") && block.text().contains(containing))
+        .filter(
+            block -> block.page().equals("reference/seeds.md") && block.text().contains(containing))
         .findFirst()
         .orElseThrow()
         .text();
@@ -34,7 +35,7 @@ class SeedSourcesTest {
   void theTableOfThePageIsThatOfTheJar() throws IOException {
     var path = "io/memberlist/spring/autoconfigure/jdbc/schema.sql";
 
-    assertThat(Pages.read("deployment.md")).contains("classpath:" + path);
+    assertThat(Pages.read("reference/seeds.md")).contains("classpath:" + path);
     assertThat(block("sql", "CREATE TABLE"))
         .isEqualToNormalizingNewlines(new ClassPathResource(path).getContentAsString(UTF_8));
   }

@@ -107,7 +107,7 @@ class StartFailuresTest {
 
   /** The first lines as the page has them; an ellipsis stands for values. */
   private static List<Pattern> documented() {
-    var page = Pages.read("troubleshooting.md");
+    var page = Pages.read("reference/troubleshooting.md");
     return page.substring(page.indexOf("## The application does not start"))
         .lines()
         .filter(line -> line.startsWith("| `"))

@@ -26,7 +26,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
-/** Runs the long-running work of {@code docs/ownership.md} as in production. */
+/** Runs the long-running work of {@code docs/reference/ownership.md} as in production. */
 @Tag("long")
 @Tag("sockets")
 class TenantConsumersTest {
@@ -191,7 +191,8 @@ class TenantConsumersTest {
   void thePageShowsTheClassThatRuns() {
     var source = Pages.read(Path.of("src/test/java/io/memberlist/manual/TenantConsumers.java"));
 
-    assertThat(Pages.read("ownership.md")).contains(source.substring(source.indexOf("@Component")));
+    assertThat(Pages.read("reference/ownership.md"))
+        .contains(source.substring(source.indexOf("@Component")));
   }
 
   private static Application start(String name, String... properties) {

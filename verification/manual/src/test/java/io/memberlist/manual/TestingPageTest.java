@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The snippets of the pages on testing compile; the long ones are tests that run. */
 class TestingPageTest {
 
-  private static final String PAGE = "test-kit.md";
+  private static final String PAGE = "reference/testing.md";
   private static final String BEGIN = "// tag::example[]\n";
   private static final String END = "// end::example[]";
 

@@ -8,7 +8,7 @@
  * <p>{@link io.memberlist.cluster.internal.coordinator.Election} receives the channel's events, and
  * takes all duties through the same steps. Unless a class says otherwise, its use is serialized
  * with the channel's handler. {@code docs/dev/coordinator.md} describes the states, and section 27
- * of {@code docs/dev/protocol.md} the messages.
+ * of {@code docs/dev/extensions.md} the messages.
  *
  * <p>The package uses these terms:
  *

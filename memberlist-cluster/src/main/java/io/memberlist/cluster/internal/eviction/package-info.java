@@ -1,6 +1,6 @@
 /**
  * Carries cache evictions between members, and decides when a cache must be cleared. Not API. See
- * sections 23.5 and 23.6 of {@code docs/dev/protocol.md}.
+ * sections 23.5 and 23.6 of {@code docs/dev/extensions.md}.
  *
  * <p>While a sender is running, its channel either delivers its evictions or reports a gap
  * (possible message loss). Three rules cover lost evictions:

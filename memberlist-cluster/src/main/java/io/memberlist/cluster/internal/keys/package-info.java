@@ -1,6 +1,6 @@
 /**
  * Rotates and removes encryption keys across the cluster. All members can communicate as long as
- * each holds the primary key of every other. See section 26 of {@code docs/dev/protocol.md}.
+ * each holds the primary key of every other. See section 26 of {@code docs/dev/extensions.md}.
  *
  * <p>A <i>call</i> is one rotation or removal. It has three rounds, and each needs the answers of
  * all members. In the first, the <i>claim</i>, each member issues a random <i>ticket</i>, which

@@ -1,7 +1,7 @@
 /**
  * Divides keys and shards among the instances of an application. Start at {@link
  * io.memberlist.cluster.internal.ownership.DefaultOwnership}, and see section 24 of {@code
- * docs/dev/protocol.md}.
+ * docs/dev/extensions.md}.
  *
  * <p>Terms:
  *

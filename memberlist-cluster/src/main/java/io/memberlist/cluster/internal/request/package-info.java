@@ -1,7 +1,7 @@
 /**
  * Implements requests and answers on one channel. Handlers and completions run on separate workers,
  * so that application code does not block the channel; only when the node stops are open requests
- * completed directly. See section 25 of {@code docs/dev/protocol.md}.
+ * completed directly. See section 25 of {@code docs/dev/extensions.md}.
  *
  * <p>Terms:
  *

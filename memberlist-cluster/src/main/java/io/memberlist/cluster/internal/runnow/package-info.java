@@ -11,7 +11,7 @@
  *
  * <p>An <i>instance</i> is a running application, and it <i>holds</i> a job if it is elected to run
  * it. A <i>run</i> is one execution of a job, and a <i>turn</i> is the permission for one run.
- * Section 27 of {@code docs/dev/protocol.md} describes the messages, and {@code
+ * Section 27 of {@code docs/dev/extensions.md} describes the messages, and {@code
  * docs/dev/coordinator.md} how an on-demand run delays scheduled runs.
  */
 @NullMarked

@@ -1,8 +1,8 @@
 /**
  * Decides whether an instance may trust its member list: it has not been paused, the other
  * instances know it, and it can reach enough of them. Start at {@link
- * io.memberlist.cluster.internal.standing.QuorumGuard}. Section 24 of {@code docs/dev/protocol.md}
- * describes the messages.
+ * io.memberlist.cluster.internal.standing.QuorumGuard}. Section 24 of {@code
+ * docs/dev/extensions.md} describes the messages.
  *
  * <p>Terms:
  *

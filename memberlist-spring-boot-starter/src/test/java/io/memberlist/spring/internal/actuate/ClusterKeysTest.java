@@ -58,7 +58,9 @@ class ClusterKeysTest {
   }
 
   private static String fromPage(String pattern) throws IOException {
-    var match = Pattern.compile(pattern).matcher(Files.readString(Path.of("../docs/security.md")));
+    var match =
+        Pattern.compile(pattern)
+            .matcher(Files.readString(Path.of("../docs/reference/security.md")));
     assertThat(match.find()).as(pattern).isTrue();
     return match.group(1);
   }

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Measures the benefit of the protocol improvements ({@code docs/dev/protocol.md} §21.1). Each
+ * Measures the benefit of the protocol improvements ({@code docs/dev/extensions.md} §21.1). Each
  * method simulates one cluster with the given random seed.
  *
  * @param improved whether the improvements are enabled

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Measures the traffic that the manual tells planners to expect, and compares it with the page. */
 class IdleTrafficBenchmark {
 
-  private static final Path PAGE = Path.of("../../docs/figures.md");
+  private static final Path PAGE = Path.of("../../docs/reference/figures.md");
 
   /** Covers a whole number of state exchanges at each of the sizes. */
   private static final Duration WINDOW = Duration.ofSeconds(450);

@@ -51,7 +51,7 @@ public final class Benchmarks {
     System.out.println(table);
     if (WRITE_DOCS) {
       var marked = "(?s)(?<=<!-- %s -->\n).*(?=<!-- /%s -->)".formatted(mark, mark);
-      for (var name : new String[] {"figures.md", "dev/measuring.md"}) {
+      for (var name : new String[] {"reference/figures.md", "dev/measuring.md"}) {
         var page = Path.of("../../docs", name);
         Files.writeString(page, Files.readString(page).replaceFirst(marked, "\n" + table + "\n"));
       }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.condition.OS;
 /**
  * Measures how soon each library drops a member that has failed, and how long a pause it tolerates.
  * The clusters are nearly idle, so they all run at the same time. With {@code -Ddocs=write} the
- * results replace their table in {@code docs/figures.md}.
+ * results replace their table in {@code docs/reference/figures.md}.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "sends signals")
 class FailuresBenchmark {

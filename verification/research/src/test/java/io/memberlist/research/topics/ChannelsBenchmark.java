@@ -31,7 +31,7 @@ import org.junit.jupiter.api.function.Executable;
 
 /**
  * Measures cluster events, channels and cache evictions, one system at a time. With {@code
- * -Ddocs=write} the results of a whole run replace their tables in {@code docs/figures.md}.
+ * -Ddocs=write} the results of a whole run replace their tables in {@code docs/dev/measuring.md}.
  *
  * <p>{@code -Dchannels.rows=events,ask} selects rows, {@code -Dchannels.members=3} the cluster
  * sizes, {@code -Dchannels.passes=1} the JVMs for each contender, {@code -Dchannels.warmUp=120}
