@@ -117,8 +117,7 @@ class ArchitectureTest {
           "ReadinessGroup",
           "SchedulerDecorator",
           "ServiceAnnouncement",
-          "UiHub",
-          "WarmUp");
+          "UiHub");
 
   @Test
   void onlyKnownClassesCreateThreads() {

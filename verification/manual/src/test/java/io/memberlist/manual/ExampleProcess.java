@@ -78,40 +78,11 @@ final class ExampleProcess {
       }
       """;
 
-  private static final String WITHOUT_FEATURES =
-      """
-      package orders;
-
-      import org.springframework.boot.SpringApplication;
-      import org.springframework.boot.autoconfigure.SpringBootApplication;
-
-      @SpringBootApplication
-      class Orders {
-        public static void main(String[] arguments) {
-          SpringApplication.run(Orders.class, arguments);
-          var cpu = ProcessHandle.current().info().totalCpuDuration().orElseThrow();
-          System.out.println("CPU time of the start: " + cpu.toMillis() + " ms");
-          Runtime.getRuntime().halt(0);
-        }
-      }
-      """;
-
   private final Path folder;
-  private final boolean features;
 
   ExampleProcess(Path folder) {
-    this(folder, true);
-  }
-
-  private ExampleProcess(Path folder, boolean features) {
     this.folder = folder;
-    this.features = features;
-    assertThat(Javac.errors(List.of(features ? SOURCE : WITHOUT_FEATURES), folder)).isEmpty();
-  }
-
-  /** Returns the same application without its cache and its job. */
-  static ExampleProcess withoutFeatures(Path folder) {
-    return new ExampleProcess(folder, false);
+    assertThat(Javac.errors(List.of(SOURCE), folder)).isEmpty();
   }
 
   /** Runs the example, and returns the CPU time of its start in milliseconds. */
@@ -133,7 +104,7 @@ final class ExampleProcess {
             "--memberlist.bind-port=" + port,
             "--memberlist.join.seeds=127.0.0.1:" + port,
             "--memberlist.secret-key=MDEyMzQ1Njc4OWFiY2RlZg==",
-            "--memberlist.cache-eviction.enabled=" + features,
+            "--memberlist.cache-eviction.enabled=true",
             "--memberlist.coordinator.settle-time=0"));
     var log = folder.resolve("output");
     var process =

@@ -54,8 +54,7 @@ public final class RequestChannel implements ChannelHandler, NodeWatcher, Failur
     return Channel.open(node, name, channel -> on(node, channel, limits));
   }
 
-  /** Serves requests on an open channel, whose handler must pass its calls on to the result. */
-  public static RequestChannel on(Memberlist node, Channel channel, RequestLimits limits) {
+  private static RequestChannel on(Memberlist node, Channel channel, RequestLimits limits) {
     var requests = new RequestChannel(node, channel, limits);
     channel.watch(requests);
     return requests;

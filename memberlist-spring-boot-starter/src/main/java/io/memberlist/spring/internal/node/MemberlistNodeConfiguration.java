@@ -251,11 +251,6 @@ public final class MemberlistNodeConfiguration {
   @ConditionalOnMissingBean(Memberlist.class)
   static final class StartersNode {
 
-    @Bean
-    static WarmUp memberlistWarmUpOfStarter() {
-      return new WarmUp();
-    }
-
     @Bean(destroyMethod = "shutdown")
     Memberlist memberlist(
         Config config,

@@ -12,6 +12,9 @@ import io.memberlist.spring.internal.instances.ApplicationInstances;
 import io.memberlist.spring.internal.instances.ServiceTags;
 import io.memberlist.spring.internal.node.events.MemberlistEventPublisher;
 import io.memberlist.spring.internal.node.tags.Identity;
+import io.memberlist.spring.internal.status.JobStatus;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The view of all instances of this application, for the endpoint and the live page. Its answers
@@ -31,10 +33,14 @@ import org.springframework.util.function.SingletonSupplier;
 public final class Overview
     implements ApplicationListener<NodeEvent>, OwnListener, AutoCloseable, AopInfrastructureBean {
 
+  private static final int MAX_KEY_LENGTH = 1000;
+
   private final Memberlist node;
   private final ConfigurableApplicationContext context;
   private final Advice advice;
-  private final SingletonSupplier<Survey> survey;
+  private final Supplier<Optional<ManagedOwnership>> ownership;
+  private final LocalReport local;
+  private final HeldJobs heldJobs = new HeldJobs();
   private final FailedMembers failed;
   private final @Nullable ReportChannel channel;
   private final @Nullable Dismissals dismissals;
@@ -48,6 +54,9 @@ public final class Overview
    * in a Mockito spy, such a call from a background thread could corrupt the test's stubbing.
    */
   private volatile boolean knownToBeAlone;
+
+  /** The latest query of all instances. Concurrent callers share its result. */
+  private @Nullable CompletableFuture<Map<String, Object>> current;
 
   /**
    * Opens the channel on which this instance answers.
@@ -68,9 +77,10 @@ public final class Overview
     advice = new Advice(context, unsharedCaches);
     failed = new FailedMembers(node);
     failed.update();
-    survey = SingletonSupplier.of(() -> new Survey(this, node, context, ownership, failed));
+    this.ownership = ownership;
+    local = new LocalReport(node, context, ownership);
     channel = openChannel();
-    dismissals = channel == null ? null : Dismissals.open(node);
+    dismissals = channel == null ? null : new Dismissals(node);
   }
 
   private @Nullable ReportChannel openChannel() {
@@ -87,7 +97,7 @@ public final class Overview
 
     @Override
     public byte[] answer(String key) {
-      return survey.obtain().answer(key);
+      return local.bytes(key);
     }
 
     @Override
@@ -103,8 +113,28 @@ public final class Overview
    *
    * @throws RejectedExecutionException if too many queries are pending
    */
-  public CompletableFuture<Map<String, Object>> instances() {
-    return survey.obtain().instances();
+  public synchronized CompletableFuture<Map<String, Object>> instances() {
+    if (current == null || current.isDone() || node.status() == Memberlist.Status.STOPPED) {
+      var notice = whyAlone();
+      current = ask(notice == null, "").thenApply(merged -> describe(merged, notice));
+    }
+    return current.copy();
+  }
+
+  private Map<String, Object> describe(MergedReports merged, @Nullable String notice) {
+    return Fields.of("application", application())
+        .and("local", name())
+        .and("notice", notice)
+        .and("problems", merged.problems(name(), now(), Instant.now()))
+        .and("instances", merged.instances())
+        .and("replaced", merged.replaced())
+        .and("jobs", merged.jobs())
+        .and("caches", merged.caches())
+        .and("settings", merged.settings())
+        .and("ownership", merged.usesOwnership())
+        .and("advice", advice())
+        .and("adviceUnseen", adviceUnseen())
+        .toMap();
   }
 
   /**
@@ -115,7 +145,44 @@ public final class Overview
    * @throws RejectedExecutionException if too many queries are pending
    */
   public CompletableFuture<Map<String, Object>> owner(String key) {
-    return survey.obtain().owner(key);
+    if (key.isEmpty() || key.length() > MAX_KEY_LENGTH) {
+      throw new IllegalArgumentException(
+          "The key has %d characters, but must have 1 to %d."
+              .formatted(key.length(), MAX_KEY_LENGTH));
+    }
+    boolean others = ownership.get().isEmpty() && whyAlone() == null;
+    return ask(others, key).thenApply(merged -> merged.owners(key));
+  }
+
+  private CompletableFuture<MergedReports> ask(boolean askOthers, String key) {
+    var others = askOthers ? otherInstances() : List.<String>of();
+    var asked =
+        channel == null || others.isEmpty()
+            ? CompletableFuture.completedFuture(Map.<String, Reply>of())
+            : channel.ask(others, key);
+    var own = Reply.of(local.bytes(key));
+    return asked.thenApply(replies -> {
+      var all = new HashMap<>(replies);
+      all.put(name(), own);
+      var failures = failed.update();
+      var remembered = askOthers ? heldJobs.update(all, failures) : List.<JobStatus>of();
+      return new MergedReports(all, failures, remembered, this::isOtherInstance);
+    });
+  }
+
+  /** Returns why the other instances cannot be queried, or null if they can. */
+  private @Nullable String whyAlone() {
+    if (channel == null || node.status() == Memberlist.Status.STOPPED) {
+      var reason = channel == null ? "has no channel for asking" : "is not running";
+      return "Only this instance is shown, because its node " + reason + ".";
+    }
+    return null;
+  }
+
+  /** Returns the node's time, or the system time if the node is stopped or has no channel. */
+  private Instant now() {
+    var now = channel == null ? Instant.EPOCH : channel.now();
+    return now.equals(Instant.EPOCH) ? Instant.now() : now;
   }
 
   /**
@@ -158,26 +225,22 @@ public final class Overview
     advice.servletSessionCreated();
   }
 
-  @Nullable ReportChannel channel() {
-    return channel;
-  }
-
-  List<String> otherInstances() {
+  private List<String> otherInstances() {
     return node.members().stream().filter(this::isOtherInstance).map(Node::name).toList();
   }
 
   /** Returns the node's name. Not cached, because a join may rename a node whose name is taken. */
-  String name() {
+  private String name() {
     return node.config().name();
   }
 
-  String application() {
+  private String application() {
     return node.node(name())
         .map(self -> self.tags().get(ServiceTags.APP))
         .orElseGet(() -> Identity.ifIn(context).map(Identity::application).orElse(""));
   }
 
-  boolean isOtherInstance(Node member) {
+  private boolean isOtherInstance(Node member) {
     return !member.name().equals(name()) && ApplicationInstances.runs(application(), member);
   }
 

@@ -31,7 +31,7 @@ class ReleasedDismissalsTest {
 
   private final VirtualCluster cluster = VirtualCluster.of(1).nodes(3).joined();
   private final Memberlist node = cluster.node("node-1").memberlist();
-  private final Dismissals current = Dismissals.open(node);
+  private final Dismissals current = new Dismissals(node);
   private final List<String> heard = new ArrayList<>();
   private final Channel released =
       cluster
