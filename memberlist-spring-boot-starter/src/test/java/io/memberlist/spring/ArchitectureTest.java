@@ -105,7 +105,7 @@ class ArchitectureTest {
           "JdbcSeeds",
           "JobRunner",
           "JoiningLifecycle",
-          "KeepAlive",
+          "KeepAliveThread",
           "ManualRuns",
           "MemberlistEventPublisher",
           "MemberlistJdbcAutoConfiguration",

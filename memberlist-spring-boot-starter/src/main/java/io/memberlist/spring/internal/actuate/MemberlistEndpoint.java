@@ -36,7 +36,7 @@ public class MemberlistEndpoint {
   private final KeyOperations keys;
   private final ClusterKeyOperations clusterKeys;
   private final NodeOperations node;
-  private final EventHistory events;
+  private final RecentEvents events;
   private final OverviewOperations overview;
   private final JobOperations jobs;
 
@@ -47,7 +47,7 @@ public class MemberlistEndpoint {
       NodeOperations node,
       KeyOperations keys,
       ClusterKeyOperations clusterKeys,
-      EventHistory events,
+      RecentEvents events,
       OverviewOperations overview,
       JobOperations jobs) {
     this.memberlist = memberlist;

@@ -104,8 +104,8 @@ public final class MemberlistEndpointAutoConfiguration {
     /** Creates the event history eagerly, so that it sees the node's first event. */
     @Bean
     @Lazy(false)
-    static EventHistory memberlistEventHistory() {
-      return new EventHistory();
+    static RecentEvents memberlistEventHistory() {
+      return new RecentEvents();
     }
 
     @Bean
@@ -124,7 +124,7 @@ public final class MemberlistEndpointAutoConfiguration {
         ObjectProvider<MemberlistCoordinator> coordinator,
         ConfigurableListableBeanFactory beans,
         ObjectProvider<Overview> overview,
-        EventHistory events) {
+        RecentEvents events) {
       return new MemberlistEndpoint(
           memberlist,
           () ->

@@ -32,7 +32,7 @@ import io.memberlist.spring.internal.node.events.MemberlistEventPublisher;
 import io.memberlist.spring.internal.node.join.JoinBoard;
 import io.memberlist.spring.internal.node.join.Seeds;
 import io.memberlist.spring.internal.node.lifecycle.JoiningLifecycle;
-import io.memberlist.spring.internal.node.lifecycle.KeepAlive;
+import io.memberlist.spring.internal.node.lifecycle.KeepAliveThread;
 import io.memberlist.spring.internal.node.lifecycle.LastDisposable;
 import io.memberlist.spring.internal.node.lifecycle.LastLifecycle;
 import io.memberlist.spring.internal.node.lifecycle.MemberlistShutdownLifecycle;
@@ -297,15 +297,16 @@ public final class MemberlistNodeConfiguration {
         EventQueue queue,
         JoinBoard board,
         Environment environment,
-        ObjectProvider<KeepAlive> keepAlive) {
+        ObjectProvider<KeepAliveThread> keepAlive) {
       return new JoiningLifecycle(
           memberlist, properties, seeds, queue, board, environment, keepAlive.getIfAvailable());
     }
 
     @Bean
     @ConditionalOnNotWebApplication
-    KeepAlive memberlistKeepAlive(ApplicationContext context, MemberlistProperties properties) {
-      return new KeepAlive(context, properties.keepAliveRequested());
+    KeepAliveThread memberlistKeepAlive(
+        ApplicationContext context, MemberlistProperties properties) {
+      return new KeepAliveThread(context, properties.keepAliveRequested());
     }
 
     @Bean

@@ -40,7 +40,7 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
   private final Duration takeoverDelay;
   private final @Nullable SoleInstance sole;
   private final ManagedOwnership ownership;
-  private volatile @Nullable Readiness readiness;
+  private volatile @Nullable OwnerReadiness readiness;
   private volatile boolean listening = true;
   private @Nullable FeatureMeters meters;
 
@@ -95,7 +95,7 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
     if (following == null) {
       Identity.in(context).requireInstances("ownership", node);
       boolean hasSeeds = context.getBean(Seeds.class).any();
-      following = new Readiness(node, ownership, state, hasSeeds, sole != null, context);
+      following = new OwnerReadiness(node, ownership, state, hasSeeds, sole != null, context);
       context.addApplicationListener(following);
       following.follow();
       readiness = following;
@@ -107,7 +107,7 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
     return sole == null ? ownership : whileAlone(sole, following);
   }
 
-  private Ownership whileAlone(SoleInstance instance, Readiness following) {
+  private Ownership whileAlone(SoleInstance instance, OwnerReadiness following) {
     return new SoleOwnership(
         ownership, node, () -> following.isWilling() && instance.isAlone(node));
   }

@@ -51,7 +51,7 @@ public class JoiningLifecycle extends MemberlistLifecycle implements BeanFactory
   private final JoinBoard board;
   private final Environment environment;
   private final CleanThreads cleanThreads = CleanThreads.withCurrentLoader();
-  private final @Nullable KeepAlive keepAlive;
+  private final @Nullable KeepAliveThread keepAlive;
   private final NodeRestarter restarter;
   private volatile @Nullable JoinTask join;
   private volatile @Nullable BeanFactory beans;
@@ -65,7 +65,7 @@ public class JoiningLifecycle extends MemberlistLifecycle implements BeanFactory
       EventQueue events,
       JoinBoard board,
       Environment environment,
-      @Nullable KeepAlive keepAlive) {
+      @Nullable KeepAliveThread keepAlive) {
     this.memberlist = memberlist;
     this.properties = properties;
     this.seeds = seeds;

@@ -11,7 +11,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.context.ApplicationListener;
 
 /** Keeps the most recent events, except messages, for the endpoint. */
-final class EventHistory
+final class RecentEvents
     implements ApplicationListener<MemberlistEvent>, OwnListener, AopInfrastructureBean {
 
   private static final int MAX_EVENTS = 100;

@@ -26,7 +26,7 @@ import org.springframework.context.event.SmartApplicationListener;
  * <p>An instance whose seeds stay away for the join-wait counts as joined, because it may be the
  * only one left. One that a seed turns away does not, because that seed's cluster has the keys.
  */
-final class Readiness implements SmartApplicationListener, OwnListener, NodeWatcher {
+final class OwnerReadiness implements SmartApplicationListener, OwnListener, NodeWatcher {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.join");
 
@@ -59,7 +59,7 @@ final class Readiness implements SmartApplicationListener, OwnListener, NodeWatc
   /** When the node started, or its seeds stopped turning it away. Null while they do. */
   private @Nullable Long waitingSinceNanos;
 
-  Readiness(
+  OwnerReadiness(
       Memberlist node,
       ManagedOwnership ownership,
       InstanceState state,
@@ -177,7 +177,7 @@ final class Readiness implements SmartApplicationListener, OwnListener, NodeWatc
         ownership.setReady(ready);
         declared = ready;
       } catch (IllegalStateException _) {
-        // The node has just stopped. Readiness is declared again after its next start.
+        // The node has just stopped. OwnerReadiness is declared again after its next start.
       }
     }
   }

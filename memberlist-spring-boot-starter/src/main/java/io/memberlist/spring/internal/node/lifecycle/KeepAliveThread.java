@@ -14,7 +14,7 @@ import org.springframework.util.ClassUtils;
  * node are daemons, so the JVM would otherwise exit when {@code main} returns. A batch job or task
  * is allowed to exit, unless {@code memberlist.keep-alive} is explicitly true.
  */
-public final class KeepAlive implements AutoCloseable {
+public final class KeepAliveThread implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.lifecycle");
 
@@ -28,7 +28,7 @@ public final class KeepAlive implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private boolean begun;
 
-  public KeepAlive(ApplicationContext context, boolean requested) {
+  public KeepAliveThread(ApplicationContext context, boolean requested) {
     this.context = context;
     this.requested = requested;
   }
