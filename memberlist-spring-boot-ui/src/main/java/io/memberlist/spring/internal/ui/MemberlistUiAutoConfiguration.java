@@ -9,13 +9,14 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.web.server.ConditionalOnManagementPort;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
@@ -23,11 +24,13 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Auto-configuration for the live page's data. Its routes are configured separately for Spring MVC
- * and WebFlux.
+ * and WebFlux. The starter switches it on, by defining an {@link OverviewSource} if {@code
+ * memberlist.ui.enabled} is true.
  */
-@AutoConfiguration(afterName = "io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration")
+@AutoConfiguration(
+    afterName = "io.memberlist.spring.internal.overview.MemberlistOverviewAutoConfiguration")
 @ConditionalOnWebApplication
-@Conditional(OnUiEnabledCondition.class)
+@ConditionalOnBean(value = OverviewSource.class, search = SearchStrategy.CURRENT)
 @ConditionalOnSingleCandidate(Memberlist.class)
 @EnableConfigurationProperties(MemberlistUiProperties.class)
 @ImportRuntimeHints(PageRuntimeHints.class)

@@ -8,8 +8,9 @@ import java.lang.annotation.Target;
 import org.springframework.context.annotation.Conditional;
 
 /**
- * Matches if the given properties are enabled. Unlike Spring Boot's own condition, it accepts
- * {@code yes}, {@code on} and {@code 1} as well as {@code true}, as property binding does.
+ * Matches if the starter and the given properties are enabled. Unlike Spring Boot's own condition,
+ * it accepts {@code yes}, {@code on} and {@code 1} as well as {@code true}, as property binding
+ * does.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

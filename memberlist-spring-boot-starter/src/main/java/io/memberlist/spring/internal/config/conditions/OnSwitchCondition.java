@@ -10,11 +10,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.convert.ConversionException;
-import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Implements {@link ConditionalOnSwitch}. */
 final class OnSwitchCondition extends SpringBootCondition {
+
+  private static final String STARTER = "memberlist.enabled";
 
   @Override
   public ConditionOutcome getMatchOutcome(
@@ -22,9 +23,13 @@ final class OnSwitchCondition extends SpringBootCondition {
     var annotation = metadata.getAnnotations().get(ConditionalOnSwitch.class);
     boolean byDefault = annotation.getBoolean("byDefault");
     var message = ConditionMessage.forCondition(ConditionalOnSwitch.class);
+    // Spring evaluates this condition before it finds that the feature has no node, and a switch
+    // that cannot be read is no error while the starter is off.
+    if (!isOn(context, STARTER, true)) {
+      return ConditionOutcome.noMatch(message.because(STARTER + " is off"));
+    }
     for (var name : annotation.getStringArray("value")) {
-      FrozenSettings.noteSwitch(Objects.requireNonNull(context.getBeanFactory()), name, byDefault);
-      if (!matches(context.getEnvironment(), name, byDefault)) {
+      if (!isOn(context, name, byDefault)) {
         return ConditionOutcome.noMatch(message.because(name + " is off"));
       }
     }
@@ -32,26 +37,13 @@ final class OnSwitchCondition extends SpringBootCondition {
   }
 
   /**
-   * Like {@link #isOn}, but a switch that cannot be read is no error while the starter is off.
-   * Spring evaluates this condition before it finds that the feature has no node.
-   */
-  private static boolean matches(Environment environment, String name, boolean byDefault) {
-    try {
-      return isOn(environment, name, byDefault);
-    } catch (InvalidMemberlistPropertyException | IllegalArgumentException e) {
-      if (isOn(environment, "memberlist.enabled", true)) {
-        throw e;
-      }
-      return false;
-    }
-  }
-
-  /**
    * Returns whether a boolean property is true.
    *
    * @throws InvalidMemberlistPropertyException if the value is not a boolean
    */
-  static boolean isOn(Environment environment, String name, boolean byDefault) {
+  private static boolean isOn(ConditionContext context, String name, boolean byDefault) {
+    FrozenSettings.noteSwitch(Objects.requireNonNull(context.getBeanFactory()), name, byDefault);
+    var environment = context.getEnvironment();
     try {
       return environment.getProperty(name, Boolean.class, byDefault);
     } catch (ConversionException _) {
