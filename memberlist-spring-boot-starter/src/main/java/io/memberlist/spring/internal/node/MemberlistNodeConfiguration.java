@@ -151,6 +151,11 @@ public final class MemberlistNodeConfiguration {
     return new Exposure(context, properties, seeds);
   }
 
+  @Bean
+  PortReservation memberlistPortReservation() {
+    return new PortReservation();
+  }
+
   /** Is absent beside several nodes without a primary one, and the features with it. */
   @Bean(FeatureNode.BEAN_NAME)
   @Lazy
@@ -179,15 +184,17 @@ public final class MemberlistNodeConfiguration {
       ObjectProvider<MemberlistConnectionDetails> details,
       Seeds seeds,
       Exposure exposure,
+      PortReservation reservation,
       AnnouncedTags tags,
       Identity identity,
       EventQueue queue,
       ListableBeanFactory beans,
-      Environment environment,
+      ConfigurableApplicationContext context,
       ObjectProvider<Keyring> keyring,
       ObjectProvider<TransportFactory> transport,
       ObjectProvider<MemberlistEventPublisher> publisher,
       ObjectProvider<MemberlistConfigCustomizer> customizers) {
+    var environment = context.getEnvironment();
     var factory =
         new ConfigFactory(properties, CompositeConnectionDetails.of(details), environment);
     var builder = factory.builder();
@@ -226,7 +233,8 @@ public final class MemberlistNodeConfiguration {
         .named(factory.name(), "advice")
         .newThread(() -> PropertyAdvice.log(environment))
         .start();
-    return exposure.confine(factory.withPortFallback(config, () -> !seeds.anyBesidesConfigured()));
+    return new Confinement(context, exposure, seeds, reservation)
+        .applyTo(factory.withPortFallback(config, () -> !seeds.anyBesidesConfigured()));
   }
 
   @Bean
