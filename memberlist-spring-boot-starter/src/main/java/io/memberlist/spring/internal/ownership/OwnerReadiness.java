@@ -177,7 +177,7 @@ final class OwnerReadiness implements SmartApplicationListener, OwnListener, Nod
         ownership.setReady(ready);
         declared = ready;
       } catch (IllegalStateException _) {
-        // The node has just stopped. OwnerReadiness is declared again after its next start.
+        // The node has just stopped. Readiness is declared again after its next start.
       }
     }
   }

@@ -190,7 +190,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
   /** A store's own load looks like a hit, and a clear skips the entry that it is loading. */
   void mayHaveLoaded(Object key, @Nullable Object value, long moment) {
     if (storeLoads) {
-      shared().discardIfOutdated(store, key, value, moment);
+      shared().loads().discardIfOutdated(store, key, value, moment);
     }
   }
 
@@ -265,7 +265,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
     boolean isCopy =
         miss != null ? copies.anywhere() != Filling.UNKNOWN : copies.anywhere().reloads();
     if (isCopy && readAt != Copies.NEVER) {
-      afterPut(replaces, () -> known.discardIfOutdated(store, key, value, readAt));
+      afterPut(replaces, () -> known.loads().discardIfOutdated(store, key, value, readAt));
     }
     return result;
   }

@@ -33,7 +33,7 @@ final class Changes {
 
   /** Runs a call that removes one key or, if that is null, all. */
   @Nullable Object evict(Call call, SharedCache cache, @Nullable Object key) throws Throwable {
-    return make(call, List.of(new Change(cache, key)), _ -> cache.evictionOf(key));
+    return make(call, List.of(new Change(cache, key)), _ -> cache.outgoing().evictionOf(key));
   }
 
   /**
@@ -45,7 +45,8 @@ final class Changes {
     var key = Objects.requireNonNull(call.arguments()[0]);
     var value = call.arguments()[1];
     try {
-      return make(call, List.of(new Change(cache, key)), _ -> cache.putOf(key, value, mayClear));
+      return make(
+          call, List.of(new Change(cache, key)), _ -> cache.outgoing().putOf(key, value, mayClear));
     } finally {
       Reference.reachabilityFence(value);
     }
@@ -53,7 +54,7 @@ final class Changes {
 
   @Nullable Object clear(Call call, List<SharedCache> caches) throws Throwable {
     var changes = caches.stream().map(cache -> new Change(cache, null)).toList();
-    return make(call, changes, change -> change.cache.evictionOf(null));
+    return make(call, changes, change -> change.cache.outgoing().evictionOf(null));
   }
 
   /** Sends even if the call fails, because the source of the cached data has still changed. */
@@ -84,7 +85,7 @@ final class Changes {
   void sendUnsent(SharedCache cache) {
     if (cache.copies().anywhere().reloads()) {
       for (var key : cache.copies().unsent().take()) {
-        var eviction = cache.putOf(key, cache.valueOf(key), false);
+        var eviction = cache.outgoing().putOf(key, cache.outgoing().valueOf(key), false);
         if (eviction != null) {
           sender.accept(eviction, false);
         }

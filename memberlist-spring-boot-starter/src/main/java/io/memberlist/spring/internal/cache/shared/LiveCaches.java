@@ -77,17 +77,17 @@ public final class LiveCaches implements LocalCaches {
 
   @Override
   public void clear(String cache) {
-    live(cache).forEach(SharedCache::clear);
+    live(cache).forEach(shared -> shared.incoming().clear());
   }
 
   @Override
   public boolean evict(String cache, KeyText key, long spared) {
-    return live(cache).stream().allMatch(shared -> shared.evict(key, spared));
+    return live(cache).stream().allMatch(shared -> shared.incoming().evict(key, spared));
   }
 
   @Override
   public void search(String cache, List<KeyText> keys) {
-    live(cache).forEach(shared -> shared.search(keys));
+    live(cache).forEach(shared -> shared.incoming().search(keys));
   }
 
   private List<SharedCache> live(String name) {

@@ -64,9 +64,9 @@ final class LoadingView implements Cache {
   @Override
   public void put(Object key, @Nullable Object value) {
     shared.learn(key);
-    if (!shared.isOutdatedLoad(key, value, readAt, reader)) {
+    if (!shared.loads().isOutdatedLoad(key, value, readAt, reader)) {
       calls.target().put(key, value);
-      calls.afterPut(true, () -> shared.endLoad(calls.store(), key, value, readAt, reader));
+      calls.afterPut(true, () -> shared.loads().endLoad(calls.store(), key, value, readAt, reader));
     }
   }
 

@@ -55,7 +55,7 @@ final class Loads {
     void end() {
       if (startedAt != Copies.NEVER) {
         running.decrementAndGet();
-        shared.endLoad(cache, key, value, startedAt, thread);
+        endLoad(cache, key, value, startedAt, thread);
       }
     }
   }
@@ -126,6 +126,26 @@ final class Loads {
       return call.proceed();
     } finally {
       load.end();
+    }
+  }
+
+  /** Returns whether a loader's value, whose load that thread began at that moment, is stale. */
+  boolean isOutdatedLoad(Object key, @Nullable Object value, long start, long thread) {
+    return shared.copies().isChanged(start, key, thread)
+        || shared.copies().isOutdated(start, key, () -> Digest.of(value));
+  }
+
+  /** Removes the value that a loader has stored, if it has become stale while it was loaded. */
+  void endLoad(Cache store, Object key, @Nullable Object value, long start, long thread) {
+    if (isOutdatedLoad(key, value, start, thread)) {
+      shared.incoming().discard(store, key);
+    }
+  }
+
+  /** Removes a stored value if another instance has evicted it since it was read or missed. */
+  void discardIfOutdated(Cache store, Object key, @Nullable Object value, long readAt) {
+    if (shared.copies().isOutdated(readAt, key, () -> Digest.of(value))) {
+      shared.incoming().discard(store, key);
     }
   }
 

@@ -61,7 +61,7 @@ public final class Reloads {
       host.tell(noticeOf(cache));
     }
     if (filling == Filling.BY_LOADER && keptAtStart.remove(cache.name())) {
-      cache.clearStores();
+      cache.incoming().clearStores();
       host.droppedEarlyEntries(List.of(cache.name()));
     }
   }
@@ -111,12 +111,12 @@ public final class Reloads {
     var dropped = new ArrayList<String>();
     for (var cache : caches.named(caches.names())) {
       cache.instances().forEach(store -> caches.share(cache.name(), store));
-      cache.clearRegions();
+      cache.incoming().clearRegions();
       if (cache.mayHaveEntries()) {
         keptAtStart.add(cache.name()); // First, because a loader may be found at any time.
       }
       if (cache.copies().here() == Filling.BY_LOADER) {
-        cache.clearStores();
+        cache.incoming().clearStores();
         if (keptAtStart.remove(cache.name())) {
           dropped.add(cache.name());
         }
@@ -137,9 +137,9 @@ public final class Reloads {
     left = hasLeft;
     if (leaves) {
       for (var cache : caches.named(caches.names())) {
-        cache.clearRegions();
+        cache.incoming().clearRegions();
         if (cache.copies().anywhere().reloads()) {
-          cache.clearStores();
+          cache.incoming().clearStores();
         }
       }
     }

@@ -141,7 +141,7 @@ public final class SharedCaches {
     }
     letGo(cache);
     // Code that still has the cache gets no evictions until it next stores.
-    cache.clear();
+    cache.incoming().clear();
   }
 
   private void letGo(SharedCache cache) {
