@@ -49,26 +49,34 @@ final class StandIn {
 
   /** Asks for the first due time of a job that this instance can run, once it has waited enough. */
   void ask(Deque<DueTime> queue, Peer coordinator) {
-    var job = queue.getFirst().job;
     var time = queue.stream().filter(this::mayStandInFor).findFirst().orElse(null);
-    long now = shared.channel().nanoTime();
-    if (time == null
-        || time.granted
-        || waitsForEarlierCall(time, queue)
-        || !hasWaited(time, coordinator)
-        || (time.request != null && now - time.askedAt < LEAST_WAIT_NANOS)
-        || openElsewhere(job) != null
-        || shared.clocks().differs(coordinator)
-        || candidates.awaitsFirstWord()) {
+    if (time == null || time.granted || waitsForEarlierCall(time, queue)) {
       return;
     }
+    if (hasWaited(time, coordinator) && !awaitsAnswer(time) && knowsItIsFree(time, coordinator)) {
+      request(time, queue, coordinator);
+    }
+  }
+
+  private boolean awaitsAnswer(DueTime time) {
+    return time.request != null && shared.channel().nanoTime() - time.askedAt < LEAST_WAIT_NANOS;
+  }
+
+  /** Returns whether no run of the job is open elsewhere, and this instance would know of one. */
+  private boolean knowsItIsFree(DueTime time, Peer coordinator) {
+    return openElsewhere(time.job) == null
+        && !shared.clocks().differs(coordinator)
+        && !candidates.awaitsFirstWord();
+  }
+
+  private void request(DueTime time, Deque<DueTime> queue, Peer coordinator) {
     var arbiter = arbiter(coordinator);
     if (arbiter == null) {
       grant(queue, time);
       return;
     }
-    time.request = new Run(job, time.due, candidates.startId(), false);
-    time.askedAt = now;
+    time.request = new Run(time.job, time.due, candidates.startId(), false);
+    time.askedAt = shared.channel().nanoTime();
     candidates.tell(List.of(arbiter.name()), time.request);
   }
 
