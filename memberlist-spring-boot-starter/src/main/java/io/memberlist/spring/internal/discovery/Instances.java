@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -44,16 +43,6 @@ public final class Instances implements SmartInitializingSingleton {
   private volatile Index index = new Index(0, List.of(), Map.of(), Map.of());
 
   /**
-   * Creates a view of the node's members.
-   *
-   * @param memberlist the node
-   * @param suspects when suspected members count as instances
-   */
-  Instances(Memberlist memberlist, Suspects suspects) {
-    this(memberlist, suspects, false);
-  }
-
-  /**
    * Creates a view of the node's members. With {@code listUnavailable}, the discovery clients also
    * list unavailable instances.
    */
@@ -73,11 +62,6 @@ public final class Instances implements SmartInitializingSingleton {
     return index().byService.getOrDefault(serviceId.toLowerCase(Locale.ROOT), List.of());
   }
 
-  /** Returns the sorted names of the services that have instances. */
-  List<String> services() {
-    return names(index().byService);
-  }
-
   private static List<String> names(Map<String, List<MemberlistServiceInstance>> byService) {
     return byService.values().stream()
         .flatMap(List::stream)
@@ -85,11 +69,6 @@ public final class Instances implements SmartInitializingSingleton {
         .distinct()
         .sorted()
         .toList();
-  }
-
-  /** Returns all instances, keyed by the service name in lower case. */
-  Map<String, List<MemberlistServiceInstance>> all() {
-    return new TreeMap<>(index().byService);
   }
 
   /** Returns what the discovery clients list, keyed by the service name in lower case. */

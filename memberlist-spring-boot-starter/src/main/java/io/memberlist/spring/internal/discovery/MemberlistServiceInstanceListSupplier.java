@@ -24,7 +24,6 @@ final class MemberlistServiceInstanceListSupplier implements ServiceInstanceList
   private final RecentFailures failures;
   private final Supplier<@Nullable String> zone;
   private final @Nullable String local;
-  private final @Nullable ServiceInstanceListSupplier others;
   private volatile Selection selection = new Selection(List.of(), null, null, List.of());
 
   /**
@@ -32,42 +31,21 @@ final class MemberlistServiceInstanceListSupplier implements ServiceInstanceList
    *
    * @param serviceId name of the service
    * @param instances the service instances in the cluster
+   * @param failures the members to avoid, because their calls have just failed
    * @param zone the local zone, to prefer its instances; null to prefer none
    * @param local name of the local node, to prefer the nearest instances; null to prefer none
-   * @param others the fallback if no member offers the service; may be null
    */
-  MemberlistServiceInstanceListSupplier(
-      String serviceId,
-      Instances instances,
-      @Nullable String zone,
-      @Nullable String local,
-      @Nullable ServiceInstanceListSupplier others) {
-    this(serviceId, instances, new RecentFailures(Duration.ZERO), () -> zone, local, others);
-  }
-
-  /** Creates a supplier that has no fallback and avoids members whose calls have just failed. */
   MemberlistServiceInstanceListSupplier(
       String serviceId,
       Instances instances,
       RecentFailures failures,
       Supplier<@Nullable String> zone,
       @Nullable String local) {
-    this(serviceId, instances, failures, zone, local, null);
-  }
-
-  private MemberlistServiceInstanceListSupplier(
-      String serviceId,
-      Instances instances,
-      RecentFailures failures,
-      Supplier<@Nullable String> zone,
-      @Nullable String local,
-      @Nullable ServiceInstanceListSupplier others) {
     this.failures = failures;
     this.serviceId = serviceId;
     this.instances = instances;
     this.zone = zone;
     this.local = local;
-    this.others = others;
   }
 
   @Override
@@ -77,13 +55,7 @@ final class MemberlistServiceInstanceListSupplier implements ServiceInstanceList
 
   @Override
   public Flux<List<ServiceInstance>> get() {
-    return Flux.defer(() -> {
-      var offered = offered();
-      if (offered.isEmpty() && others != null) {
-        return others.get().map(MemberlistServiceInstanceListSupplier::withoutMembers);
-      }
-      return Flux.just(offered);
-    });
+    return Flux.defer(() -> Flux.just(offered()));
   }
 
   /** Returns the members to call, narrowed by recent failures, zone and round-trip time. */

@@ -86,13 +86,6 @@ public final class ClusterEventTypes {
         List.of(), new Search(beans, classLoader, List.copyOf(packages), only));
   }
 
-  /** Returns a copy that also contains the given type. */
-  public ClusterEventTypes and(Class<?> type) {
-    var more = new ClusterEventTypes(byName.values(), search);
-    more.add(type);
-    return more;
-  }
-
   private void add(Class<?> type) {
     var name = nameOf(type);
     var other = byName.putIfAbsent(name, type);
@@ -191,11 +184,6 @@ public final class ClusterEventTypes {
   public Collection<Class<?>> all() {
     search(null);
     return List.copyOf(byName.values());
-  }
-
-  /** Returns the number of types. */
-  public int size() {
-    return all().size();
   }
 
   /** The beans and packages to search for further event types. */

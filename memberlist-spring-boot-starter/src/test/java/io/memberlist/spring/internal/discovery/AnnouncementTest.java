@@ -380,10 +380,10 @@ class AnnouncementTest {
   void aPollOfAllServicesIsTooEarlyOnlyWhileItsThreadCreatesBeans(CapturedOutput log) {
     try (var node = Memberlist.of(Config.local().build())) {
       var client =
-          new InstancesDiscoveryClient(new Instances(node, Instances.Suspects.FALLBACK), 0);
+          new InstancesDiscoveryClient(new Instances(node, Instances.Suspects.FALLBACK, false), 0);
 
       CompletableFuture.runAsync(client::getServices, task -> new Thread(task).start()).join();
-      var created = new Instances(node, Instances.Suspects.FALLBACK);
+      var created = new Instances(node, Instances.Suspects.FALLBACK, false);
       created.afterSingletonsInstantiated();
       new InstancesDiscoveryClient(created, 0).getServices();
       assertThat(log.getAll()).doesNotContain("A lookup");

@@ -272,11 +272,12 @@ class DiscoveryTest {
 
     first.shutdown();
     await().until(() -> instances(a, "legacy").equals(List.of("second")));
-    assertThat(new Instances(memberlist, Instances.Suspects.INCLUDE).of("legacy")).hasSize(2);
+    assertThat(new Instances(memberlist, Instances.Suspects.INCLUDE, false).of("legacy"))
+        .hasSize(2);
 
     second.shutdown();
     await().until(() -> instances(a, "legacy").equals(List.of("first", "second")));
-    assertThat(new Instances(memberlist, Instances.Suspects.EXCLUDE).of("legacy")).isEmpty();
+    assertThat(new Instances(memberlist, Instances.Suspects.EXCLUDE, false).of("legacy")).isEmpty();
   }
 
   /** Remembers what Spring Cloud is told. */

@@ -94,7 +94,7 @@ class InstancesTest {
         };
     var config = Config.lan().bindAddr("127.0.0.1").bindPort(0).probeInterval(Duration.ZERO);
     try (var memberlist = Memberlist.create(config.delegate(tags).build())) {
-      var instances = new Instances(memberlist, Instances.Suspects.FALLBACK);
+      var instances = new Instances(memberlist, Instances.Suspects.FALLBACK, false);
 
       assertThat(instances.of("stock")).hasSize(1).isSameAs(instances.of("stock"));
     }
@@ -115,7 +115,9 @@ class InstancesTest {
     }
     var view = new AtomicReference<MembershipView>();
     var instances = Offers.instances(() -> view.get().members(), () -> 1);
-    var inZone = new MemberlistServiceInstanceListSupplier("stock", instances, "a", null, null);
+    var inZone =
+        new MemberlistServiceInstanceListSupplier(
+            "stock", instances, new RecentFailures(Duration.ZERO), () -> "a", null);
     long least = Long.MAX_VALUE;
     for (int rtt = 1; rtt <= 10; rtt++) {
       table.setProbeStats(table.find("n0"), new ProbeStats(rtt, 0, 0, false));

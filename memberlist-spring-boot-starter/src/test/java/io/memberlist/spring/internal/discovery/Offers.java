@@ -42,7 +42,7 @@ final class Offers {
   /** Prefers the zone and the nearest. */
   static ServiceInstanceListSupplier supplier(Supplier<List<Node>> members) {
     return new MemberlistServiceInstanceListSupplier(
-        "stock", instances(members), "a", "local", null);
+        "stock", instances(members), new RecentFailures(Duration.ZERO), () -> "a", "local");
   }
 
   static Instances instances(Supplier<List<Node>> members) {
@@ -60,6 +60,6 @@ final class Offers {
                     method.getName().equals("members")
                         ? members.get()
                         : (Object) version.getAsLong());
-    return new Instances(memberlist, Instances.Suspects.FALLBACK);
+    return new Instances(memberlist, Instances.Suspects.FALLBACK, false);
   }
 }

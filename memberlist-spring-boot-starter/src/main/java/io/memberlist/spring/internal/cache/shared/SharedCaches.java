@@ -83,11 +83,6 @@ public final class SharedCaches {
   private final Set<CacheProxies> proxies =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-  /** Shares caches without excluding any. */
-  public SharedCaches(Set<String> names, Consumer<Eviction> others) {
-    this(names, Set.of(), (eviction, deferred) -> others.accept(eviction));
-  }
-
   /**
    * Shares caches, and passes their evictions to the host.
    *

@@ -5,7 +5,6 @@ public final class InvalidMemberlistKeyException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final String property;
-  private final String problem;
 
   /**
    * Creates an exception for the given property.
@@ -16,16 +15,10 @@ public final class InvalidMemberlistKeyException extends RuntimeException {
   public InvalidMemberlistKeyException(String property, String problem) {
     super("The encryption key in '" + property + "' is not valid: " + problem);
     this.property = property;
-    this.problem = problem;
   }
 
   /** Returns the full name of the property, including the index if the key is in a list. */
   public String getProperty() {
     return property;
-  }
-
-  /** Returns a sentence describing the problem. */
-  public String getProblem() {
-    return problem;
   }
 }

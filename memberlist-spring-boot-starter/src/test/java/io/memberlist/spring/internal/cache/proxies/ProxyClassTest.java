@@ -91,7 +91,8 @@ class ProxyClassTest {
   }
 
   private final List<Eviction> sent = new ArrayList<>();
-  private final SharedCaches caches = new SharedCaches(Set.of("prices"), sent::add);
+  private final SharedCaches caches =
+      new SharedCaches(Set.of("prices"), Set.of(), (change, _) -> sent.add(change));
 
   @SuppressWarnings("unchecked")
   private <T> T bean(T target) {

@@ -422,7 +422,7 @@ class CacheChangesTest {
   void aKeyOfAnUnseenClassIsFoundInTheNativeCache() {
     var key = new SimpleKey(new Sku("tea", DayOfWeek.MONDAY), 1);
     var eviction = new ArrayList<Eviction>();
-    var sender = new SharedCaches(Set.of("prices"), eviction::add);
+    var sender = new SharedCaches(Set.of("prices"), Set.of(), (change, _) -> eviction.add(change));
     ((Cache) sender.intercept(new ConcurrentMapCache("prices"), "bean")).evict(key);
     var store = ((CaffeineCache) manager("caffeine").getCache("prices")).getNativeCache();
     store.put(key, "price");

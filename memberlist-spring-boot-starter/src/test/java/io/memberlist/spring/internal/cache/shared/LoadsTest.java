@@ -24,7 +24,7 @@ import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 /** Evictions that arrive while {@code @Cacheable(sync = true)} loads a value. */
 class LoadsTest {
 
-  private final SharedCaches caches = new SharedCaches(Set.of("prices"), eviction -> {});
+  private final SharedCaches caches = new SharedCaches(Set.of("prices"), Set.of(), (_, _) -> {});
 
   private Cache prices(CacheManager manager) {
     return ((CacheManager) caches.intercept(manager, "bean")).getCache("prices");

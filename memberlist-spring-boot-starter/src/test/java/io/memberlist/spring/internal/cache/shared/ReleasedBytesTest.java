@@ -57,7 +57,7 @@ class ReleasedBytesTest {
   @CsvSource({"local, :5:local:6:prices, stock", "'', :0::6:prices, labels stock"})
   void aResetNamesItsManagerAndThenTheCachesToSkip(String manager, String text, String cleared) {
     var sent = new ArrayList<Eviction>();
-    var caches = new SharedCaches(Set.of(), sent::add);
+    var caches = new SharedCaches(Set.of(), Set.of(), (change, _) -> sent.add(change));
     caches.intercept(new ConcurrentMapCacheManager("prices", "stock"), "local");
     caches.intercept(new ConcurrentMapCacheManager("labels"), "other");
     var released = new KeyText("reset", text);

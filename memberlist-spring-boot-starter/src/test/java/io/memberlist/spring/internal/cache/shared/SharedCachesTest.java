@@ -23,7 +23,7 @@ class SharedCachesTest {
   /** A manager of a remote store asks that store for names, and a closed one refuses. */
   @Test
   void aManagerThatFailsKeepsNoEvictionFromTheOthers() {
-    var caches = new SharedCaches(Set.of("prices"), eviction -> {});
+    var caches = new SharedCaches(Set.of("prices"), Set.of(), (_, _) -> {});
     var local = new ConcurrentMapCacheManager("prices");
     caches.add(
         new ConcurrentMapCacheManager() {
@@ -49,7 +49,7 @@ class SharedCachesTest {
   @Test
   void aSecondResetIsSentAlthoughTheFirstHasRemovedTheCache() {
     var sent = new ArrayList<Eviction>();
-    var caches = new SharedCaches(Set.of("prices"), sent::add);
+    var caches = new SharedCaches(Set.of("prices"), Set.of(), (change, _) -> sent.add(change));
     var manager =
         (ConcurrentMapCacheManager) caches.intercept(new ConcurrentMapCacheManager(), "bean");
     var prices = manager.getCache("prices");
@@ -62,7 +62,7 @@ class SharedCachesTest {
 
   @Test
   void theManagerOfARequestIsNotKeptAfterIt() {
-    var caches = new SharedCaches(Set.of("prices"), eviction -> {});
+    var caches = new SharedCaches(Set.of("prices"), Set.of(), (_, _) -> {});
     var manager = new ConcurrentMapCacheManager("prices");
     var kept = new WeakReference<>(manager);
     ((CacheManager) caches.intercept(manager, "bean")).getCache("prices").put("tea", 1);
@@ -78,7 +78,7 @@ class SharedCachesTest {
 
   @Test
   void keysThatCannotBeReadClearOnceAndAreCounted() {
-    var caches = new SharedCaches(Set.of("prices"), eviction -> {});
+    var caches = new SharedCaches(Set.of("prices"), Set.of(), (_, _) -> {});
     var clears = new AtomicInteger();
     var prices =
         (Cache)
