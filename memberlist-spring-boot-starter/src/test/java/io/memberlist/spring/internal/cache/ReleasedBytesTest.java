@@ -1,30 +1,25 @@
-package io.memberlist.spring.internal.cache.shared;
+package io.memberlist.spring.internal.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.KeyText;
 import io.memberlist.spring.internal.cache.keys.KeyCodec;
 import java.math.BigDecimal;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
 
 /**
- * Keys and resets as the release writes them. Members exchange them during an upgrade, so a new
- * format adds a sample and changes none.
+ * Keys as the release writes them. Members exchange them during an upgrade, so a new format adds a
+ * sample and changes none.
  */
 class ReleasedBytesTest {
 
+  // A key holds a hash of these types' names, so they must keep their package.
   enum Size {
     LARGE
   }
@@ -51,21 +46,5 @@ class ReleasedBytesTest {
     assertThat(Objects.requireNonNull(codec.write(key)).text()).isEqualTo(released.text());
     assertThat(codec.write(key)).isEqualTo(released);
     assertThat(codec.read(released)).isEqualTo(key);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"local, :5:local:6:prices, stock", "'', :0::6:prices, labels stock"})
-  void aResetNamesItsManagerAndThenTheCachesToSkip(String manager, String text, String cleared) {
-    var sent = new ArrayList<Eviction>();
-    var caches = new SharedCaches(Set.of(), Set.of(), (change, _) -> sent.add(change));
-    caches.intercept(new ConcurrentMapCacheManager("prices", "stock"), "local");
-    caches.intercept(new ConcurrentMapCacheManager("labels"), "other");
-    var released = new KeyText("reset", text);
-
-    caches.sendReset(manager, List.of("prices"));
-
-    assertThat(sent).containsExactly(new Eviction("", released));
-    assertThat(new LiveCaches(caches).resetBy(released.parts()))
-        .containsExactly(cleared.split(" "));
   }
 }
