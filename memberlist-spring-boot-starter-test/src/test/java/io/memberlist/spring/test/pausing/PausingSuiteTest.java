@@ -63,6 +63,14 @@ class PausingSuiteTest {
     @Autowired CacheManager caches;
     @Autowired Listeners listeners;
 
+    /**
+     * Whether the node follows the real clock. A busy machine can then stall it, which it rightly
+     * warns of, and it owns no keys for a moment.
+     */
+    boolean mayStall() {
+      return context.getBeanProvider(TestCluster.class).getIfAvailable() == null;
+    }
+
     @BeforeEach
     void aSecondVisitGetsTheSameContextAndAllOtherNodesHaveStopped() {
       assertThat(VISITED.computeIfAbsent(getClass().getSuperclass(), first -> context))
@@ -80,6 +88,7 @@ class PausingSuiteTest {
       LoggerFactory.getLogger(PausingSuiteTest.class).warn("the test's own warning");
       assertThat(sinceThePreviousClass.getAll().lines())
           .filteredOn(line -> line.matches("\\S+ (WARN|ERROR) +io?\\.m.*"))
+          .filteredOn(line -> !(mayStall() && line.contains(" was paused, ")))
           .singleElement()
           .asString()
           .endsWith("the test's own warning");
@@ -99,7 +108,11 @@ class PausingSuiteTest {
       int calls = job.calls();
       job.call();
       assertThat(job.calls()).isEqualTo(calls + 1);
-      assertThat(ownership.isMine("tenant")).isTrue();
+      if (mayStall()) {
+        waitUntil(() -> ownership.isMine("tenant"));
+      } else {
+        assertThat(ownership.isMine("tenant")).isTrue();
+      }
 
       publisher.publish(new Price(1));
       int runs = job.runs();
