@@ -19,8 +19,7 @@
  *   <li>Callbacks: {@link io.memberlist.Delegate} supplies metadata, messages and state. {@link
  *       io.memberlist.EventDelegate}, {@link io.memberlist.ConflictDelegate} and {@link
  *       io.memberlist.PingDelegate} observe, while {@link io.memberlist.AliveDelegate} and {@link
- *       io.memberlist.MergeDelegate} may veto. {@link io.memberlist.QueueEventDelegate} queues each
- *       {@link io.memberlist.MembershipChange} for applications that poll.
+ *       io.memberlist.MergeDelegate} may veto.
  *   <li>Diagnostics: a {@link io.memberlist.Problem} is a fault that the node finds in itself, and
  *       {@link io.memberlist.QueueSizes} shows its backlog. A {@link io.memberlist.TrafficObserver}
  *       sees each message and each {@link io.memberlist.ProbeTrace}.

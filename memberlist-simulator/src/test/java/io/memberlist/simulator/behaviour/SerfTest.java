@@ -164,28 +164,4 @@ class SerfTest {
     assertThat(cluster.node(1).sees(cluster.node(0))).isNull();
     assertThat(delegates).extracting(each -> each.asked).containsExactly(1, 0);
   }
-
-  @Test
-  void aNodeThatDoesNotReadItsEventsHoldsNobodyUp() {
-    var unread = new LinkedBlockingQueue<MembershipChange>();
-    var cluster =
-        SimCluster.of(11)
-            .nodes(20)
-            .config((number, c) -> number == 0 ? c.events(new QueueEventDelegate(unread)) : c)
-            .joined();
-    var events = EventRecorder.on(cluster);
-
-    cluster.node(19).kill();
-    cluster.run(ofMinutes(2));
-
-    assertThat(cluster.running()).allMatch(node -> node.state().members() == 19);
-    assertThat(events.of(Kind.SUSPECT))
-        .isNotEmpty()
-        .allMatch(seen -> seen.subject().equals(cluster.node(19).name()));
-    assertThat(unread).hasSize(20 + 1);
-    assertThat(unread)
-        .last()
-        .extracting(MembershipChange::kind)
-        .isEqualTo(MembershipChange.Kind.LEAVE);
-  }
 }
