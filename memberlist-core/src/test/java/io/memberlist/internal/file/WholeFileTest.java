@@ -94,6 +94,18 @@ class WholeFileTest {
     assertThat(file).hasContent("two");
   }
 
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "only administrators may create links there")
+  void aLinkToAMissingFileCreatesItWithoutPadding() throws IOException {
+    var file = folder.resolve("real");
+    var link = Files.createSymbolicLink(folder.resolve("link"), file);
+
+    WholeFile.write(link, "one");
+
+    assertThat(link).isSymbolicLink();
+    assertThat(Files.readString(file)).isEqualTo("one");
+  }
+
   /** As if it were mounted by itself: not even root can put another file into this folder. */
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "writes to /proc")
