@@ -1,15 +1,12 @@
 package io.memberlist.simulator.behaviour;
 
 import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Delegate;
-import io.memberlist.MembershipChange;
 import io.memberlist.MergeDelegate;
 import io.memberlist.Node;
-import io.memberlist.QueueEventDelegate;
 import io.memberlist.Tags;
 import io.memberlist.VetoException;
 import io.memberlist.internal.core.MemberEvent.Kind;
@@ -19,7 +16,6 @@ import io.memberlist.simulator.node.SimNode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
 /** What Serf, which is built on this layer, relies on. */
