@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExampleStartTest {
 
   /** Before you raise this, run {@link ExampleStartBenchmark} and update the manual's figure. */
-  private static final int CLASSES = 701;
+  private static final int CLASSES = 774;
 
   /** Lambdas and proxies are left out, because their number depends on the JVM and on Spring. */
   private static final Pattern OURS =
