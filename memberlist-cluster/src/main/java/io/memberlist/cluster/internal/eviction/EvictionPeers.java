@@ -26,5 +26,7 @@ public interface EvictionPeers {
   }
 
   /** Returns whether a member says that it shares caches with other applications. */
-  boolean listsCaches(Node member);
+  default boolean listsCaches(Node member) {
+    return false;
+  }
 }

@@ -36,10 +36,14 @@ public interface LocalCaches {
   /**
    * Removes an entry, if that is possible in constant time.
    *
-   * @param spared the digest of a value that may stay, or {@link Eviction#NO_DIGEST}
    * @return false if the entry can only be removed by a {@link #search}
    */
-  boolean evict(String cache, KeyText key, long spared);
+  boolean evict(String cache, KeyText key);
+
+  /** Removes an entry likewise, but may spare it if its value has the given digest. */
+  default boolean evict(String cache, KeyText key, long spared) {
+    return evict(cache, key);
+  }
 
   /** Removes entries by scanning the cache, which takes longer the larger the cache is. */
   void search(String cache, List<KeyText> keys);

@@ -56,7 +56,7 @@ public final class Caching implements LocalCaches, EvictionChannel.Listener {
   }
 
   @Override
-  public boolean evict(String cache, KeyText key, long spared) {
+  public boolean evict(String cache, KeyText key) {
     heard.add(key.text());
     cached.remove(key.text());
     return true;

@@ -87,7 +87,7 @@ class EvictionQueueTest implements LocalCaches {
   }
 
   @Override
-  public boolean evict(String cache, KeyText key, long spared) {
+  public boolean evict(String cache, KeyText key) {
     clear(cache);
     return true;
   }

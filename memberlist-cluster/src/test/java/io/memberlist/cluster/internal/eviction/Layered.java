@@ -120,7 +120,7 @@ final class Layered implements LocalCaches, EvictionChannel.Listener, ChannelHan
   }
 
   @Override
-  public boolean evict(String cache, KeyText key, long spared) {
+  public boolean evict(String cache, KeyText key) {
     if (findsKeysAtOnce) {
       search(cache, List.of(key));
     }

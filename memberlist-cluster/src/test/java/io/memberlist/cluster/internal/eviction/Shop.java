@@ -137,7 +137,7 @@ final class Shop implements AutoCloseable {
     }
 
     @Override
-    public boolean evict(String cache, KeyText key, long spared) {
+    public boolean evict(String cache, KeyText key) {
       if (findsKeysAtOnce) {
         prices.remove(key.text());
       }

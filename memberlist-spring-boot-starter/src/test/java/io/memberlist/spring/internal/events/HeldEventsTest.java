@@ -33,7 +33,7 @@ class HeldEventsTest {
     public void clear(String cache) {}
 
     @Override
-    public boolean evict(String cache, KeyText key, long spared) {
+    public boolean evict(String cache, KeyText key) {
       return false;
     }
 

@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.cache.shared;
 
+import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.KeyText;
 import io.memberlist.cluster.internal.eviction.LocalCaches;
 import io.memberlist.cluster.internal.eviction.Reloading;
@@ -78,6 +79,11 @@ public final class LiveCaches implements LocalCaches {
   @Override
   public void clear(String cache) {
     live(cache).forEach(shared -> shared.incoming().clear());
+  }
+
+  @Override
+  public boolean evict(String cache, KeyText key) {
+    return evict(cache, key, Eviction.NO_DIGEST);
   }
 
   @Override
