@@ -250,7 +250,9 @@ public final class ChannelSession {
       greet(List.of(node));
     }
     var currentReceiver = receiver;
-    if (currentReceiver != null && currentReceiver.memberChanged(node)) {
+    if (currentReceiver != null
+        && currentReceiver.memberChanged(node)
+        && restarts.mayRestartUnseen(node)) {
       sender().askForSession(node.name());
     }
     if (node.state() == NodeState.DEAD || node.state() == NodeState.LEFT) {
@@ -269,7 +271,7 @@ public final class ChannelSession {
    */
   private void greet(List<Node> members) {
     var names =
-        channels.keySet().stream().filter(name -> !Channels.isForCoordination(name)).toList();
+        channels.values().stream().filter(OpenChannel::greets).map(OpenChannel::name).toList();
     if (!names.isEmpty()) {
       sender().greet(names, members);
     }
@@ -290,12 +292,12 @@ public final class ChannelSession {
   }
 
   /**
-   * Returns whether late acknowledgements or timers show that this node is short of CPU. Never
-   * blocks.
+   * Returns how late acknowledgements or timers are, if that shows that this node is short of CPU,
+   * and otherwise 0. Never blocks.
    */
-  public boolean isOverloaded() {
+  public long overloadLateness() {
     var current = sender;
-    return current != null && current.isOverloaded();
+    return current == null ? 0 : current.overloadLateness();
   }
 
   long outOfTouchAt() {

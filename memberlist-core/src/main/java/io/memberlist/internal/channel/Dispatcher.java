@@ -31,7 +31,8 @@ final class Dispatcher implements Transmitter.Context {
 
   /**
    * The interval of the keep-alive frames by which a node that has left the cluster shows its
-   * receivers that it still runs.
+   * receivers that it still runs. Links for coordination have none: nobody needs to know when they
+   * end, and their frames would cost more CPU than all the rest of a leave.
    */
   private static final long KEEP_ALIVE_NANOS = MILLISECONDS.toNanos(500);
 
@@ -40,6 +41,9 @@ final class Dispatcher implements Transmitter.Context {
    * messages for the peer cause another check, since it may have been upgraded.
    */
   private static final long PLAIN_ACK_VALID_NANOS = MILLISECONDS.toNanos(5000);
+
+  /** The interval of the hellos that look for the successor of a peer that has closed. */
+  private static final long SUCCESSOR_NANOS = MILLISECONDS.toNanos(250);
 
   private static final long QUEUE_RETRY_NANOS = MILLISECONDS.toNanos(2);
 
@@ -77,11 +81,11 @@ final class Dispatcher implements Transmitter.Context {
    * Records whether the local node has left the cluster or is draining its messages before it
    * stops. If that has changed, the send queues for all other nodes are processed again.
    */
-  void update(boolean hasLeft) {
+  void update(boolean hasLeft, long now) {
     boolean stopping = hasLeft || session.isDraining();
-    if (left != hasLeft || destinations.health.stopping != stopping) {
+    if (left != hasLeft || transmitter.isStopping() != stopping) {
       left = hasLeft;
-      destinations.health.stopping = stopping;
+      transmitter.setStopping(stopping, now);
       destinations.others().forEach(this::changed);
     }
   }
@@ -152,7 +156,15 @@ final class Dispatcher implements Transmitter.Context {
         link.sendWindow.segments.clear();
         return peer.helloAt;
       }
+      if (peer.hasClosed()) {
+        transmitter.sendOnce(link, now);
+        peer.helloAt = now + SUCCESSOR_NANOS;
+        return peer.helloAt;
+      }
       return transmitter.transmit(link, now);
+    }
+    if (peer.hasClosed()) {
+      return awaitSuccessor(link, now);
     }
     if (peer.support == Support.CHANNELS) {
       return serveCapablePeer(link, now);
@@ -169,6 +181,20 @@ final class Dispatcher implements Transmitter.Context {
       return NOT_DUE;
     }
     return restAt(link);
+  }
+
+  /**
+   * Keeps a link silent, because its peer accepts nothing more. If it has messages, one hello for
+   * all links looks for a new process under that name. Returns when to call again.
+   */
+  private long awaitSuccessor(Link link, long now) {
+    if (link.oldest() == null) {
+      return NOT_DUE;
+    }
+    if (link.peer.helloAt == NOT_DUE) {
+      ask(link.peer, now);
+    }
+    return now + SUCCESSOR_NANOS;
   }
 
   /**
@@ -203,7 +229,11 @@ final class Dispatcher implements Transmitter.Context {
       link.confirm(link.refused);
     }
     boolean unsettled = link.confirmed < link.end || owesActivity(link, now);
-    boolean keepAlive = left && link.isInUse() && link.announced != Activity.CLOSED;
+    boolean keepAlive =
+        left
+            && link.isInUse()
+            && link.announced != Activity.CLOSED
+            && !Channels.isForCoordination(link.channel);
     long keepAliveAt = keepAlive ? link.sendWindow.answeredAt + KEEP_ALIVE_NANOS : NOT_DUE;
     setUnsettled(link, unsettled);
     if (unsettled || keepAliveAt <= now) {

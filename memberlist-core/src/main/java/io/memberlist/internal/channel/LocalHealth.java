@@ -24,12 +24,6 @@ final class LocalHealth {
    */
   private static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  /**
-   * Whether this node is leaving the cluster, has left or is shutting down. It then retransmits
-   * unanswered packets without the rate limits and longer time-outs that overload normally causes.
-   */
-  boolean stopping;
-
   private final Lateness lateness = new Lateness();
   private @Nullable Route lastRoute;
   private long lastAnswerLateBy;

@@ -183,6 +183,11 @@ final class Peer {
     return (node != null || stranger != null) && (listed || heardAt > now - IN_TOUCH_NANOS);
   }
 
+  /** Returns whether the peer is gone from the member list, and has closed its links. */
+  boolean hasClosed() {
+    return !listed && closedAt(session) != Long.MAX_VALUE;
+  }
+
   /**
    * Returns whether a flush, leave or shutdown of this node waits for this peer to acknowledge its
    * messages. It waits for current members, and for a restarted peer that has answered before

@@ -354,7 +354,13 @@ final class Receiver {
     // The superseded flag means that the sender seems to have restarted. If more data arrives on
     // this link, the flag was probably wrong. Clear it so that verifySender() then checks again.
     link.superseded = false;
-    fail(link, senderLeft ? "it left without confirming its last message" : "it has fallen silent");
+    if (!senderLeft) {
+      fail(link, "it has fallen silent");
+    } else if (Channels.isForCoordination(link.channel)) {
+      link.abandon(); // Such a link has no keep-alive, so its silence means nothing.
+    } else {
+      fail(link, "it left without confirming its last message");
+    }
     return false;
   }
 

@@ -28,13 +28,9 @@ final class RepairBudget {
     this.repairs = repairs;
   }
 
-  /** Returns whether an attempt may start now, and counts it. A stopping node has no limit. */
+  /** Returns whether an attempt may start now, and counts it. */
   boolean tryStart(long now) {
-    var health = context.health();
-    if (health.stopping) {
-      return true;
-    }
-    long lateness = health.lateness(now);
+    long lateness = context.health().lateness(now);
     boolean late = lateness > Route.MIN_TIMEOUT_NANOS;
     long duration = Route.MIN_TIMEOUT_NANOS + Route.PATIENCE_FACTOR * lateness;
     while (!startedAt.isEmpty() && startedAt.element() <= now - duration) {

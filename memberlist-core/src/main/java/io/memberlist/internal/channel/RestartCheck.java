@@ -2,6 +2,7 @@ package io.memberlist.internal.channel;
 
 import io.memberlist.Node;
 import io.memberlist.NodeState;
+import io.memberlist.internal.table.NodeInfo;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -55,6 +56,9 @@ final class RestartCheck {
    */
   private final Map<String, Long> reportedSuccessors = new ConcurrentHashMap<>();
 
+  /** The members that have been without the tag {@link NodeInfo#LIFE_TAG} since they joined. */
+  private final Set<String> untagged = ConcurrentHashMap.newKeySet();
+
   /**
    * The restart checks that are queued but have not begun. They share a queue with the calls to a
    * channel's handler, so without this set duplicates would pile up behind a slow handler.
@@ -73,9 +77,11 @@ final class RestartCheck {
       startedBy.remove(name);
       suspectedUntil.remove(name);
       reportedSuccessors.remove(name);
+      untagged.remove(name);
     } else if (!session.handlerQueues.isEmpty()) {
       long now = session.host.uptime();
       startedBy.putIfAbsent(name, now);
+      noteTag(member);
       if (member.state() == NodeState.SUSPECT) {
         suspectedUntil.put(name, STILL_SUSPECTED);
       } else if (suspectedUntil.replace(name, STILL_SUSPECTED, now)) {
@@ -92,6 +98,7 @@ final class RestartCheck {
   void channelOpened() {
     for (var member : session.host.allNodes()) {
       long now = session.host.uptime();
+      noteTag(member);
       startedBy.compute(
           member.name(),
           (name, known) ->
@@ -99,6 +106,20 @@ final class RestartCheck {
                   ? Objects.requireNonNullElse(known, now)
                   : null);
     }
+  }
+
+  private void noteTag(Node member) {
+    if (isListed(member) && !member.tags().containsKey(NodeInfo.LIFE_TAG)) {
+      untagged.add(member.name());
+    }
+  }
+
+  /**
+   * Returns whether only the member itself can tell that it has restarted. The member list shows a
+   * restart if both processes have the tag of a life.
+   */
+  boolean mayRestartUnseen(Node member) {
+    return untagged.contains(member.name()) || !member.tags().containsKey(NodeInfo.LIFE_TAG);
   }
 
   /**
@@ -131,6 +152,7 @@ final class RestartCheck {
     for (var member : members) {
       var name = member.name();
       if (isListed(member)
+          && mayRestartUnseen(member)
           && !name.equals(host.localName())
           && (session.hasLinkFrom(name, handlerQueue.name, 0) || handlerQueue.maySend(member))) {
         session.sender().askForSession(name);

@@ -42,6 +42,16 @@ final class Route {
 
   private static final long MAX_BACKOFF_NANOS = MILLISECONDS.toNanos(500);
   private static final long MIN_MUTE_NANOS = MILLISECONDS.toNanos(250);
+
+  /**
+   * A stream overtakes queued packets and so seems to help, but costs as much CPU as six of them.
+   * An overloaded node therefore waits for as long as the receiver's time-out of 10 s allows.
+   */
+  private static final long MIN_MUTE_IF_OVERLOADED_NANOS = MILLISECONDS.toNanos(6000);
+
+  /** Packets that are unanswered for this long count as blocked, however late others are. */
+  private static final long LONGEST_QUEUE_NANOS = MILLISECONDS.toNanos(20_000);
+
   private static final long DIRECT_RETRY_NANOS = MILLISECONDS.toNanos(200);
   private static final long ANSWERED = Long.MAX_VALUE;
 
@@ -80,7 +90,7 @@ final class Route {
   private long timeout(int doublings, long most, long now) {
     long expected = Math.max(roundTrip.smoothed(), 2 * health.lateness(now));
     long measured = Math.min(Math.max(roundTrip.high(), expected << doublings), most);
-    return health.stopping ? shortestTimeout() : Math.max(shortestTimeout(), measured);
+    return Math.max(shortestTimeout(), measured);
   }
 
   /**
@@ -89,7 +99,7 @@ final class Route {
    */
   private long patience(long now) {
     long lateBy = Math.max(lateness.get(now), health.lateness(now));
-    return health.stopping ? 0 : PATIENCE_FACTOR * lateBy;
+    return PATIENCE_FACTOR * lateBy;
   }
 
   private long silence(long now) {
@@ -135,7 +145,8 @@ final class Route {
   }
 
   long muteAfter(long now) {
-    long nanos = Math.max(MIN_MUTE_NANOS, 5 * timeout(now));
+    long least = health.isOverloaded(now) ? MIN_MUTE_IF_OVERLOADED_NANOS : MIN_MUTE_NANOS;
+    long nanos = Math.max(least, 5 * timeout(now));
     return streamsWork() ? nanos : Math.max(nanos, patience(now));
   }
 
@@ -180,9 +191,12 @@ final class Route {
     }
   }
 
+  /** On an overloaded node, a stream may only have overtaken packets that wait in a queue. */
   void streamSucceeded(long now) {
     lastStreamSucceeded = true;
-    streamSucceededAt = now;
+    if (!health.isOverloaded(now) || silence(now) > LONGEST_QUEUE_NANOS) {
+      streamSucceededAt = now;
+    }
   }
 
   /** Notes a failed TCP transfer, and returns whether the next one should go through a relay. */

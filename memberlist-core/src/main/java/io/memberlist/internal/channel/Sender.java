@@ -251,8 +251,9 @@ final class Sender {
     return done;
   }
 
-  boolean isOverloaded() {
-    return destinations.health.isOverloaded(host.uptime());
+  long overloadLateness() {
+    long now = host.uptime();
+    return destinations.health.isOverloaded(now) ? destinations.health.lateness(now) : 0;
   }
 
   boolean isClosing() {
@@ -336,7 +337,7 @@ final class Sender {
     if (dueAt <= now) {
       destinations.health.timerFired(now - dueAt, now);
     }
-    dispatcher.update(host.hasLeft());
+    dispatcher.update(host.hasLeft(), now);
     long linksDue = dispatcher.dispatch(now);
     drops.logLater(afterUnlock);
     waiters.release(channelBuffers.values(), now, this::afterUnlock);

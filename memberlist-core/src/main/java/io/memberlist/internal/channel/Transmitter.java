@@ -116,6 +116,9 @@ final class Transmitter {
   private final RepairBudget firstPackets;
   private final SplittableRandom jitter;
 
+  /** When this node began to leave or shut down, or {@code NEVER}. */
+  private long stoppingSince = Link.NEVER;
+
   Transmitter(ChannelHost host, Pings pings, long session, Context context) {
     this.host = host;
     this.pings = pings;
@@ -126,6 +129,18 @@ final class Transmitter {
     repetitions = new RepairBudget(host, context, "repetitions", Metric.CHANNEL_POSTPONED_PACKET);
     relays = new RepairBudget(host, context, "relays", Metric.CHANNEL_POSTPONED_RELAY);
     firstPackets = new RepairBudget(host, context, "packets", Metric.CHANNEL_POSTPONED_PACKET);
+  }
+
+  /**
+   * Notes whether this node is stopping. It then holds no new packet back, and repeats each earlier
+   * one at once. It repeats no faster after that, since under a CPU quota that would slow it down.
+   */
+  void setStopping(boolean stopping, long now) {
+    stoppingSince = stopping ? now : Link.NEVER;
+  }
+
+  boolean isStopping() {
+    return stoppingSince != Link.NEVER;
   }
 
   /**
@@ -152,6 +167,11 @@ final class Transmitter {
     return Math.min(streamDue, sendPackets(link, end, now));
   }
 
+  /** Sends a frame without messages directly, and does nothing if no answer comes. */
+  void sendOnce(Link link, long now) {
+    sendPacket(link, new Segment(0, 0, now), attempts.data(link, 0, 0, now), null, now);
+  }
+
   /**
    * Returns whether UDP packets fail, so that TCP should be tried. The oldest unconfirmed packet is
    * checked separately, because a path may always drop a large packet while it lets small ones
@@ -173,7 +193,7 @@ final class Transmitter {
     boolean silent = peer.route.isSilent(now);
     long due = Long.MAX_VALUE;
     for (var segment : silent && !segments.isEmpty() ? segments.subList(0, 1) : segments) {
-      if (dueAt(peer, segment, now) <= now) {
+      if (dueAt(peer, segment, now) <= now || segment.sentAt < stoppingSince) {
         repeat(link, segment, now);
       }
       due = Math.min(due, dueAt(peer, segment, now));
@@ -206,7 +226,9 @@ final class Transmitter {
    * packets that every ack would miss its time-out, and retransmissions would keep the queues full.
    */
   private boolean needsBudget(Link link, long end, boolean silent, long now) {
-    if (!context.health().isOverloaded(now) || context.busyLinks(MANY_LINKS) < MANY_LINKS) {
+    if (isStopping()
+        || !context.health().isOverloaded(now)
+        || context.busyLinks(MANY_LINKS) < MANY_LINKS) {
       return false;
     }
     var sendWindow = link.sendWindow;
@@ -248,9 +270,10 @@ final class Transmitter {
    * seconds late: the node is then about to be declared dead, and more packets would hasten that.
    */
   private boolean isUrgent(Link link, Segment segment, long now) {
-    return link.sendWindow.receiverExpectsMore
-        && now - segment.sentAt >= MAX_POSTPONED_NANOS
-        && context.health().lateness(now) < MAX_POSTPONED_NANOS;
+    return segment.sentAt < stoppingSince
+        || (link.sendWindow.receiverExpectsMore
+            && now - segment.sentAt >= MAX_POSTPONED_NANOS
+            && context.health().lateness(now) < MAX_POSTPONED_NANOS);
   }
 
   private int packetsPerLink() {

@@ -41,8 +41,11 @@ public interface Hooks {
   /** Whether a rejoin round may find a seed to contact. False only if that is certain. */
   boolean mayHaveSeeds();
 
-  /** Whether this node reads its packets so late that more of them would only make it worse. */
-  boolean isOverloaded();
+  /**
+   * Returns by how many nanoseconds this node reads its packets late, if more of them would only
+   * make that worse, and otherwise 0.
+   */
+  long overloadLateness();
 
   /** Returns the payload for an ack, or null without a ping delegate. */
   byte @Nullable [] ackPayload();

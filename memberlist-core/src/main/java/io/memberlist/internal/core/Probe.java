@@ -64,7 +64,6 @@ final class Probe implements AckHandlers.AckHandler {
   final int incarnation;
   private final boolean targetWasAlive;
   final long start;
-  private final long deadline;
   private final Ping ping;
   private final Listener listener;
   private final List<String> helpers = new ArrayList<>();
@@ -72,6 +71,7 @@ final class Probe implements AckHandlers.AckHandler {
   private StreamPing streamPing = StreamPing.NOT_STARTED;
   private @Nullable Outcome outcome;
   private TimerQueue.@Nullable Timer directTimeout;
+  private long deadline;
   private int healthDelta;
   private long indirectStart;
   private int expectedNacks;
@@ -167,7 +167,15 @@ final class Probe implements AckHandlers.AckHandler {
   }
 
   private void onDirectTimeout(long now) {
-    if (phase == Phase.DIRECT) {
+    if (phase != Phase.DIRECT) {
+      return;
+    }
+    long longer = start + prober.timeoutNanos + context.patience() - now;
+    if (longer > 0) {
+      deadline += longer;
+      context.acks.await(ping.seqNo(), deadline, this);
+      directTimeout = prober.task.schedule(now + longer, this::onDirectTimeout);
+    } else {
       log(Level.DEBUG, "No ack from " + target.name() + " within the probe timeout");
       pingIndirectly(now);
     }

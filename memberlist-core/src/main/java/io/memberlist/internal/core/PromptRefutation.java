@@ -87,7 +87,7 @@ final class PromptRefutation {
       sentNotices.clear();
       intervalStart = now;
     }
-    int most = context.hooks.isOverloaded() ? MAX_NOTICES_IF_OVERLOADED : MAX_NOTICES;
+    int most = context.hooks.overloadLateness() > 0 ? MAX_NOTICES_IF_OVERLOADED : MAX_NOTICES;
     return sentNotices.size() < most && sentNotices.add(new Notice(name, about));
   }
 }

@@ -16,6 +16,11 @@ import java.util.random.RandomGenerator;
 /** The state that all parts of the protocol share: this node's identity, table and timers. */
 final class ProtocolContext {
 
+  private static final int PATIENCE_FACTOR = 4;
+
+  /** Limits the patience, so that an overloaded cluster still drops a member that is gone. */
+  private static final long MAX_PATIENCE_NANOS = 5_000_000_000L;
+
   /** This node understands the protocol versions from this one to {@link #PROTOCOL_MAX}. */
   private static final byte PROTOCOL_MIN = 1;
 
@@ -126,6 +131,14 @@ final class ProtocolContext {
   /** Creates a ping from this node. */
   Ping ping(int seqNo, String target) {
     return new Ping(seqNo, target, localAddress, localName);
+  }
+
+  /**
+   * Returns how much longer than usual to wait for an ack or a refutation. An overloaded node reads
+   * them late, and the pings and gossip that follow a time-out would keep it overloaded.
+   */
+  long patience() {
+    return Math.min(PATIENCE_FACTOR * hooks.overloadLateness(), MAX_PATIENCE_NANOS);
   }
 
   /** Whether the member may be pinged over a stream. */

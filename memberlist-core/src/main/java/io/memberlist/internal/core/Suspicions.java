@@ -190,8 +190,15 @@ final class Suspicions {
   }
 
   private void expire(String name, long now) {
-    var suspicion = suspicions.remove(name);
-    if (suspicion != null) {
+    var suspicion = suspicions.get(name);
+    if (suspicion == null) {
+      return;
+    }
+    long latest = suspicion.deadline() + context.patience();
+    if (latest - now > 0) {
+      suspicion.timer = context.timers.schedule(latest, then -> expire(name, then));
+    } else {
+      suspicions.remove(name);
       table.markChanged();
       timeoutListener.expired(name, suspicion, now);
     }

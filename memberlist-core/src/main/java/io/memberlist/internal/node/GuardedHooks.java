@@ -235,8 +235,8 @@ final class GuardedHooks implements Hooks {
   }
 
   @Override
-  public boolean isOverloaded() {
-    return localNode.channels.isOverloaded();
+  public long overloadLateness() {
+    return localNode.channels.overloadLateness();
   }
 
   @Override

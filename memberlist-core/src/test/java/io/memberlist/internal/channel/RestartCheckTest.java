@@ -5,6 +5,9 @@ import static io.memberlist.NodeState.LEFT;
 import static io.memberlist.NodeState.SUSPECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.Tags;
+import io.memberlist.internal.table.NodeInfo;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -221,6 +224,35 @@ class RestartCheckTest {
     network.runSeconds(60);
 
     assertThat(b.heard).isEmpty();
+  }
+
+  @Test
+  void aMemberWhoseTagShowsItsRestartsIsNotAsked() {
+    b.learn("a", LEFT);
+    b.learn("a", ALIVE, life("1"));
+    network.runSeconds(15);
+    b.heard.clear();
+
+    resume();
+    b.learn("a", SUSPECT, life("1"));
+    b.learn("a", ALIVE, life("1"));
+    network.runSeconds(5);
+
+    assertThat(b.packets).isZero();
+  }
+
+  @Test
+  void aSuccessorIsAskedIfItsPredecessorLackedThatTag() {
+    restartUnheard();
+    b.learn("a", ALIVE, life("2"));
+
+    resume();
+
+    assertThat(b.heard).containsExactly("a!SENDER_FAILED");
+  }
+
+  private static byte[] life(String value) {
+    return Tags.encode(Map.of(NodeInfo.LIFE_TAG, value));
   }
 
   @Test

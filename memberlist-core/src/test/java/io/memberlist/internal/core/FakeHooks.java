@@ -29,11 +29,11 @@ final class FakeHooks implements Hooks {
   byte @Nullable [] ackPayload;
   int layerOverhead;
   boolean seeds = true;
-  boolean overloaded;
+  long overloadLateness;
 
   @Override
-  public boolean isOverloaded() {
-    return overloaded;
+  public long overloadLateness() {
+    return overloadLateness;
   }
 
   @Override

@@ -112,6 +112,24 @@ class ProbeTest {
     assertThat(node.output.samples(Metric.PROBE_NODE)).endsWith(millis(200));
   }
 
+  @ParameterizedTest(name = "{0} ms late: {1} ms longer")
+  @CsvSource({"30, 120", "8000, 5000"})
+  void anOverloadedNodeWaitsLongerBeforeItAsksOthersAndSuspects(int lateness, int longer) {
+    var node = ProtocolFixture.probing(c -> c).knowing("m2", "m3", "m4");
+    node.awaitPing("m4");
+    node.hooks.overloadLateness = millis(lateness);
+
+    node.passMillis(9 + longer);
+    assertThat(node.sent(IndirectPing.class)).isEmpty();
+    assertThat(node.output.streamPings).isEmpty();
+    node.passMillis(1);
+    node.streamFails();
+    node.passMillis(189);
+    assertThat(node.state("m4")).isEqualTo(NodeState.ALIVE);
+    node.passMillis(1);
+    assertThat(node.state("m4")).isEqualTo(NodeState.SUSPECT);
+  }
+
   @Test
   void aLateOrRelayedAckSavesTheNodeButSaysNothingAboutTheRoundTrip() {
     var node = ProtocolFixture.probing(c -> c).knowing("m2", "m4");

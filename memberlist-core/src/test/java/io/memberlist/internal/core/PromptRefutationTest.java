@@ -189,7 +189,7 @@ class PromptRefutationTest {
     names.forEach(name -> node.hears(alive(name, 3)));
     IntStream.range(1, 9).forEach(i -> node.hears(new Suspect(i, "me", "b")));
     node.pass(Duration.ofSeconds(1));
-    node.hooks.overloaded = overloaded;
+    node.hooks.overloadLateness = overloaded ? 1 : 0;
 
     names.forEach(name -> node.hearsFrom("c", new Suspect(2, name, "c")));
 

@@ -15,7 +15,8 @@ class SuspicionTest {
 
   private static final long START = Duration.ofHours(1).toNanos();
 
-  private final ProtocolContext context = MembershipFixture.node().context;
+  private final MembershipFixture node = MembershipFixture.node();
+  private final ProtocolContext context = node.context;
   private final TimerQueue timers = context.timers;
   private final List<String> fired = new ArrayList<>();
   private long now = START;
@@ -50,6 +51,16 @@ class SuspicionTest {
       now = Math.max(now, timers.nextDeadline());
       timers.fireDue(now);
     }
+  }
+
+  @Test
+  void anOverloadedNodeLeavesTimeToReadTheRefutation() {
+    start(3, 500, 2000);
+    node.hooks.overloadLateness = Duration.ofMillis(300).toNanos();
+
+    fire();
+
+    assertThat(fired).containsExactly("a after 3200 ms, 0");
   }
 
   @Test
