@@ -46,12 +46,9 @@ class ShardsAndEventsTest {
       assertThat(browser.row("demo-2")).contains("Missing").doesNotContain("orders");
 
       browser.command("send", "demo-1");
-      browser.await(
-          () ->
-              label(browser, "demo-1").contains("sent “hello”")
-                  && label(browser, "demo-3").contains("got “hello”")
-                  && label(browser, "sample-1").contains("got “hello”"));
-      assertThat(label(browser, "demo-2")).doesNotContain("hello");
+      browser.await(() -> browser.content(".feed").contains("demo-1 sent “hello”"));
+      assertThat(browser.content(".feed")).contains("by 3 of 3: sample-1, demo-1, demo-3");
+      assertThat(label(browser, "demo-3")).contains("€");
 
       browser.command("start", "demo-2");
       awaitShardsOn(browser, sample, "sample-1", "demo-1", "demo-2", "demo-3");

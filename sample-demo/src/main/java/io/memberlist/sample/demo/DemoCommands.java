@@ -80,7 +80,7 @@ final class DemoCommands implements DisposableBean {
     for (int i = 0; i < count; i++) {
       started.add(nodes.add());
     }
-    started.forEach(name -> say(null, "added " + name));
+    started.forEach(name -> say("added " + name));
     return started;
   }
 
@@ -88,7 +88,7 @@ final class DemoCommands implements DisposableBean {
     run(
         name,
         node -> {
-          say(name, "killed " + name);
+          recorders.harm(name, "killed " + name);
           nodes.propagation().killed(name);
           node.kill();
         });
@@ -98,7 +98,7 @@ final class DemoCommands implements DisposableBean {
     run(
         name,
         node -> {
-          say(name, "told " + name + " to leave");
+          recorders.harm(name, "told " + name + " to leave");
           node.leave();
         });
   }
@@ -108,7 +108,7 @@ final class DemoCommands implements DisposableBean {
     run(
         name,
         node -> {
-          say(name, "paused " + name + " for " + time.toMillis() / 1000.0 + " s");
+          recorders.harm(name, "paused " + name + " for " + time.toMillis() / 1000.0 + " s");
           var earlier =
               pauseEnds.put(
                   name, timers.schedule(node::endPause, time.toMillis(), TimeUnit.MILLISECONDS));
@@ -123,7 +123,7 @@ final class DemoCommands implements DisposableBean {
     run(
         name,
         node -> {
-          say(null, "resumed " + name);
+          say("resumed " + name);
           node.resume();
         });
   }
@@ -141,7 +141,7 @@ final class DemoCommands implements DisposableBean {
     run(
         name,
         node -> {
-          say(null, text);
+          say(text);
           node.slow(slowness);
         });
   }
@@ -154,7 +154,7 @@ final class DemoCommands implements DisposableBean {
         throw new RefusedException(HttpStatus.CONFLICT, name + " is already running");
       }
       node.start();
-      say(name, "restarted " + name);
+      recorders.repair(name, "restarted " + name);
       nodes.propagation().restarted(name);
       node.join(nodes.seeds(node));
     }
@@ -170,7 +170,7 @@ final class DemoCommands implements DisposableBean {
     run(
         name,
         node -> {
-          say(null, "changed the tags of " + name);
+          say("changed the tags of " + name);
           node.tag(tags);
         });
   }
@@ -190,7 +190,8 @@ final class DemoCommands implements DisposableBean {
     }
     nodes.propagation().cut();
     nodes.network().cut(groups, ports);
-    recorders.network(
+    recorders.harm(
+        null,
         groups.stream()
             .map(group -> String.join(", ", group))
             .collect(Collectors.joining(" | ", "cut the network: ", "")));
@@ -206,7 +207,7 @@ final class DemoCommands implements DisposableBean {
     limit();
     nodes.propagation().healed();
     nodes.network().heal();
-    recorders.network("healed the network");
+    recorders.repair(null, "healed the network");
   }
 
   /**
@@ -224,7 +225,7 @@ final class DemoCommands implements DisposableBean {
     return runOnAny(
         sender,
         node -> {
-          say(null, "sent an event from " + sender);
+          say("sent an event from " + sender);
           return node == null ? publisher.publish(note) : node.publish(note);
         });
   }
@@ -235,7 +236,7 @@ final class DemoCommands implements DisposableBean {
         runOnAny(
             name,
             node -> {
-              say(null, "raised the price on " + name);
+              say("raised the price on " + name);
               work.raisePrice(node);
               return name;
             });
@@ -311,9 +312,9 @@ final class DemoCommands implements DisposableBean {
     }
   }
 
-  /** Adds a command to the timeline, and to the incident history of the node if one is given. */
-  private void say(@Nullable String node, String text) {
-    recorders.note("control", node, text);
+  /** Adds a command to the timeline that neither begins nor ends an incident. */
+  private void say(String text) {
+    recorders.note("control", null, text);
   }
 
   /** Refuses the command if it exceeds the rate limit. */

@@ -88,8 +88,8 @@ class DemoConfiguration {
 
   @Bean
   DemoViews memberlistUiViews(
-      DemoNodes nodes, Recorders recorders, DemoEvents events, DemoWork work, Ownership ownership) {
-    return new DemoViews(nodes, recorders, events, work, ownership);
+      DemoNodes nodes, Recorders recorders, DemoWork work, Ownership ownership) {
+    return new DemoViews(nodes, recorders, work, ownership);
   }
 
   @Bean

@@ -40,7 +40,7 @@ final class DemoDefaults implements EnvironmentPostProcessor {
       defaults.put("memberlist.cache-eviction.enabled", true);
       defaults.put("memberlist.cache-eviction.caches", PriceList.CACHE);
       // These classes have timers for this process's demo nodes only.
-      defaults.put("memberlist.advice.ignore", "DemoCommands,DemoEvents,DemoWork");
+      defaults.put("memberlist.advice.ignore", "DemoCommands,DemoEvents,DemoViews,DemoWork");
     }
     environment.getPropertySources().addLast(new MapPropertySource("demoDefaults", defaults));
   }

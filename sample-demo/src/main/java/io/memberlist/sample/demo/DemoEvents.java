@@ -12,35 +12,31 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.event.EventListener;
 
 /**
  * Tracks which nodes of this process receive each {@link Note} event. One timeline entry per event
- * says how many active nodes received it. The entry is written when all have, or after five
- * seconds.
+ * names the active nodes that received it. The entry is written when all have, or after five
+ * seconds. A node that receives the event later gets an entry of its own.
  */
 final class DemoEvents implements DisposableBean {
 
   private static final int MAX_EVENT_BYTES = 1 << 20;
   private static final int KEPT = 64;
   private static final long PATIENCE_SECONDS = 5;
-  private static final long SHOWN_SECONDS = 10;
 
   /** The nodes that have received one event. */
   private static final class Tally {
     private final String origin;
     private final String text;
     private final Set<String> known = new TreeSet<>();
-    private long lastArrival;
     private boolean done;
 
     Tally(String origin, String text) {
@@ -56,7 +52,6 @@ final class DemoEvents implements DisposableBean {
   private final Map<String, Tally> tallies = new LinkedHashMap<>();
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(DemoEvents::thread);
-  private @Nullable Tally latest;
 
   /**
    * Creates the tracker.
@@ -114,7 +109,6 @@ final class DemoEvents implements DisposableBean {
     if (tally == null) {
       tally = new Tally(origin, text);
       tallies.put(id, tally);
-      latest = tally;
       if (tallies.size() > KEPT) {
         tallies.remove(tallies.keySet().iterator().next());
       }
@@ -122,33 +116,24 @@ final class DemoEvents implements DisposableBean {
       timer.schedule(() -> finish(open, observers.get()), PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
     tally.known.add(view);
-    tally.lastArrival = System.nanoTime();
+    if (tally.done) {
+      recorders.note("event", view, "received “" + text + "” later");
+    }
     var looking = observers.get();
     if (tally.known.containsAll(looking)) {
       finish(tally, looking);
     }
   }
 
-  /**
-   * Returns the latest event and the nodes that received it, until ten seconds after its last
-   * delivery.
-   */
-  synchronized Optional<Map<String, Object>> arrival() {
-    return Optional.ofNullable(latest)
-        .filter(tally ->
-            System.nanoTime() - tally.lastArrival < TimeUnit.SECONDS.toNanos(SHOWN_SECONDS))
-        .map(tally ->
-            Map.of("from", tally.origin, "text", tally.text, "known", List.copyOf(tally.known)));
-  }
-
   private synchronized void finish(Tally tally, List<String> looking) {
     if (!tally.done) {
       tally.done = true;
-      long reached = looking.stream().filter(tally.known::contains).count();
+      var reached = looking.stream().filter(tally.known::contains).toList();
       recorders.note(
           "event",
           tally.origin,
-          "sent “" + tally.text + "”, received by " + reached + " of " + looking.size());
+          "sent “%s”, received by %s of %s: %s"
+              .formatted(tally.text, reached.size(), looking.size(), String.join(", ", reached)));
     }
   }
 

@@ -9,19 +9,30 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
 
-/** Gives the page access to all nodes of this process, so it can show each one's member list. */
-final class DemoViews implements ClusterViews {
+/**
+ * Gives the page access to all nodes of this process, so it can show each one's member list. It
+ * also keeps their timelines up to date while no page is open.
+ */
+final class DemoViews implements ClusterViews, SmartLifecycle {
+
+  private static final Logger log = LoggerFactory.getLogger(DemoViews.class);
+  private static final long PERIOD_MILLIS = 250;
 
   private final DemoNodes nodes;
   private final Recorders recorders;
-  private final DemoEvents events;
   private final DemoWork work;
   private final Ownership ownership;
+  private volatile @Nullable ScheduledExecutorService timer;
 
-  DemoViews(
-      DemoNodes nodes, Recorders recorders, DemoEvents events, DemoWork work, Ownership ownership) {
-    this.events = events;
+  DemoViews(DemoNodes nodes, Recorders recorders, DemoWork work, Ownership ownership) {
     this.work = work;
     this.ownership = ownership;
     this.nodes = nodes;
@@ -47,7 +58,6 @@ final class DemoViews implements ClusterViews {
   @Override
   public Map<String, Object> shared() {
     var shared = new LinkedHashMap<>(nodes.propagation().update(this, recorders));
-    events.arrival().ifPresent(arrival -> shared.put("arrival", arrival));
     shared.put("work", work.describe());
     return shared;
   }
@@ -68,5 +78,40 @@ final class DemoViews implements ClusterViews {
   @Override
   public List<List<String>> cut() {
     return nodes.network().groups();
+  }
+
+  @Override
+  public void start() {
+    var started =
+        Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("demo-views").daemon().factory());
+    var unused =
+        started.scheduleWithFixedDelay(this::record, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    timer = started;
+  }
+
+  private void record() {
+    try {
+      nodes.propagation().update(this, recorders);
+      views().stream()
+          .filter(View::observing)
+          .forEach(view -> recorders.of(view.name()).shards(shards(view)));
+    } catch (RuntimeException e) { // an exception would cancel all further runs
+      log.error("Failed to update the timelines", e);
+    }
+  }
+
+  @Override
+  public void stop() {
+    var running = timer;
+    timer = null;
+    if (running != null) {
+      running.shutdownNow();
+    }
+  }
+
+  @Override
+  public boolean isRunning() {
+    return timer != null;
   }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.NodeState;
+import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.sample.PriceList;
 import io.memberlist.sample.SampleApplication;
 import java.io.IOException;
@@ -199,6 +200,24 @@ class DemoControlsTest {
     assertThat(refused.body()).contains("the limit is 512");
   }
 
+  @DirtiesContext
+  @Test
+  void everyViewRecordsMovedShardsWhileNoPageIsOpen() throws Exception {
+    var view =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/state?view=demo-2"));
+    var ownership = nodes.find("demo-2").orElseThrow().ownership();
+    await().atMost(LONG).until(() -> ownership.instances().size() == 4);
+    await().atMost(LONG).until(() -> ownership.status() == ManagedOwnership.Status.OWNING);
+
+    command("POST", "/demo/nodes/demo-1/leave", "{}");
+
+    await()
+        .atMost(LONG)
+        .untilAsserted(() ->
+            assertThat(client.send(view.build(), HttpResponse.BodyHandlers.ofString()).body())
+                .containsSubsequence("told demo-1 to leave", "moved from demo-1 to "));
+  }
+
   @Test
   void anEventOfAnyNodeReachesAll() throws Exception {
     var answer = command("POST", "/demo/events", "{\"node\":\"demo-2\",\"text\":\"hello\"}");
@@ -219,7 +238,9 @@ class DemoControlsTest {
 
     command("POST", "/demo/events", "{\"text\":\"hello\"}");
 
-    await().atMost(LONG).until(() -> state().contains("sent “hello”, received by 2 of 4"));
+    await()
+        .atMost(LONG)
+        .until(() -> state().contains("sent “hello”, received by 2 of 4: own, demo-1"));
   }
 
   @Tag("extended")

@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.ownership;
 
 import io.memberlist.cluster.Ownership;
+import io.memberlist.cluster.Shards;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.config.conditions.ConditionalOnSwitch;
 import io.memberlist.spring.internal.node.access.ConditionalOnFeatureNode;
@@ -9,6 +10,9 @@ import io.memberlist.spring.internal.node.access.NodeUser;
 import io.memberlist.spring.internal.node.tags.InstanceState;
 import io.memberlist.spring.internal.ui.ShardTable;
 import io.memberlist.spring.internal.ui.UiHub;
+import io.memberlist.spring.internal.ui.ViewRecorder;
+import java.util.List;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -88,9 +92,21 @@ public final class MemberlistOwnershipAutoConfiguration implements SmartInitiali
     ShardTable.Source memberlistUiShards(ConfigurableListableBeanFactory beans) {
       return () ->
           NodeOwnership.ifTakingPart(beans).stream()
-              .flatMap(node -> node.ownership().allShards().stream())
-              .map(shards -> new ShardTable(shards.name(), shards.count(), shards::ownerOf))
+              .flatMap(node -> tables(node.ownership().allShards()).stream())
               .toList();
+    }
+
+    /** Puts the moves of shards into the page's timeline, whether or not a page is open. */
+    @Bean
+    ShardObserver memberlistUiShardMoves(ObjectProvider<ViewRecorder> recorders) {
+      var recorder = recorders.getIfUnique();
+      return recorder == null ? _ -> {} : shards -> recorder.shards(tables(shards));
+    }
+
+    private static List<ShardTable> tables(List<Shards> all) {
+      return all.stream()
+          .map(shards -> new ShardTable(shards.name(), shards.count(), shards::ownerOf))
+          .toList();
     }
   }
 }

@@ -39,6 +39,7 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
   private final String application;
   private final Duration takeoverDelay;
   private final @Nullable SoleInstance sole;
+  private final ShardObserver observer;
   private final ManagedOwnership ownership;
   private volatile @Nullable OwnerReadiness readiness;
   private volatile boolean listening = true;
@@ -55,6 +56,7 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
     application = Identity.in(context).application();
     this.state = state;
     sole = features.isStandIn() ? null : SoleInstance.in(context.getEnvironment());
+    observer = context.getBeanProvider(ShardObserver.class).getIfUnique(() -> _ -> {});
     ownership =
         builderFor(node)
             .takeoverDelay(sole != null ? Duration.ZERO : takeoverDelay)
@@ -137,6 +139,7 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
 
   private void publish(OwnershipChange change) {
     if (readiness != null && listening) {
+      observer.changed(ownership.allShards());
       context.publishEvent(new OwnershipChangedEvent(ownership, change));
     }
   }

@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.ui;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The steps of a failure or leave of one member, or of several at the same time. An incident is
- * open while any of its members is suspected or missing.
+ * open while any of its members is suspected or missing. It has one cause, and knows which further
+ * trouble that cause {@linkplain #explains explains}.
  */
 final class Incident {
 
@@ -21,6 +23,19 @@ final class Incident {
   private static final int MAX_SEPARATE_MEMBERS = 3;
 
   private static final long MERGE_WINDOW_MILLIS = 30_000;
+
+  /** Trouble within this time of other trouble is assumed to have the same cause. */
+  static final long SAME_CAUSE_MILLIS = 10_000;
+
+  /** How long a command may take to show its effect, and a flapping member to be late again. */
+  private static final long AFTERMATH_MILLIS = 60_000;
+
+  /** What began an incident. Only the demo gives commands. */
+  enum Cause {
+    UNKNOWN,
+    MEMBER_COMMAND,
+    CUT
+  }
 
   /** The status of a member within an incident. */
   enum Status {
@@ -58,12 +73,19 @@ final class Incident {
 
   final int id;
 
+  private final Cause cause;
   private final Map<String, Status> members = new LinkedHashMap<>();
   private final Map<String, Long> lastStepAt = new LinkedHashMap<>();
   private final List<Step> steps = new ArrayList<>();
 
-  Incident(int id) {
+  /** The time of the latest step of each kind, even if that step was merged or trimmed. */
+  private final Map<String, Long> lastOfKind = new HashMap<>();
+
+  private @Nullable Long healedAt;
+
+  Incident(int id, Cause cause) {
     this.id = id;
+    this.cause = cause;
   }
 
   /** Returns the member's status, or null if it has none in this incident. */
@@ -75,8 +97,9 @@ final class Incident {
     members.put(node, status);
   }
 
-  boolean concerns(String node) {
-    return lastStepAt.containsKey(node);
+  /** Returns whether a command for the member has shown no effect so far. */
+  boolean awaits(String node) {
+    return lastStepAt.containsKey(node) && !members.containsKey(node);
   }
 
   /** Returns whether the member is suspected or missing. */
@@ -89,9 +112,43 @@ final class Incident {
     return members.keySet().stream().anyMatch(this::isOpenFor);
   }
 
-  /** Returns whether the incident began with a command such as a partition in the demo. */
-  boolean causedByNetworkCommand() {
-    return steps.getFirst().kind.equals("control") && steps.getFirst().node == null;
+  /** Returns whether this incident's cause explains that a member gets into trouble now. */
+  boolean explains(String node, long now) {
+    return switch (cause) {
+      // When the sides meet again, each hears the other's accusations against its own members.
+      case CUT ->
+          isStandingCut()
+              || within(healedAt, open() ? AFTERMATH_MILLIS : SAME_CAUSE_MILLIS, now)
+              || within(lastOfKind.get("returned"), SAME_CAUSE_MILLIS, now)
+                  && within(healedAt, AFTERMATH_MILLIS, now);
+      case MEMBER_COMMAND ->
+          within(lastStepAt.get(node), awaits(node) ? AFTERMATH_MILLIS : SAME_CAUSE_MILLIS, now);
+      case UNKNOWN -> isSpreading(now) || isFlapping(node, now);
+    };
+  }
+
+  private boolean isSpreading(long now) {
+    return open()
+        && (within(lastOfKind.get("suspected"), SAME_CAUSE_MILLIS, now)
+            || within(lastOfKind.get("failed"), SAME_CAUSE_MILLIS, now));
+  }
+
+  private boolean isFlapping(String node, long now) {
+    return lastOfKind.containsKey("refuted")
+        && !lastOfKind.containsKey("failed")
+        && within(lastStepAt.get(node), AFTERMATH_MILLIS, now);
+  }
+
+  private static boolean within(@Nullable Long since, long millis, long now) {
+    return since != null && now - since < millis;
+  }
+
+  boolean isStandingCut() {
+    return cause == Cause.CUT && healedAt == null;
+  }
+
+  void healed(long now) {
+    healedAt = now;
   }
 
   List<String> missing() {
@@ -103,21 +160,13 @@ final class Incident {
     return lastStepAt.getOrDefault(node, 0L);
   }
 
-  /** Returns the time of the latest suspicion or failure, or 0 if there was none. */
-  long lastFailureTime() {
-    return steps.stream()
-        .filter(step -> step.kind.equals("suspected") || step.kind.equals("failed"))
-        .mapToLong(step -> step.at)
-        .max()
-        .orElse(0);
-  }
-
   boolean has(String kind, String node) {
     return steps.stream().anyMatch(step -> step.kind.equals(kind) && node.equals(step.node));
   }
 
   /** Inserts a step in order of time. */
   void step(long at, String kind, @Nullable String node, Map<String, ?> details) {
+    lastOfKind.merge(kind, at, Math::max);
     if (node != null) {
       lastStepAt.merge(node, at, Math::max);
       if (lastStepAt.size() > MAX_SEPARATE_MEMBERS && mergeOrSkip(at, kind, node)) {

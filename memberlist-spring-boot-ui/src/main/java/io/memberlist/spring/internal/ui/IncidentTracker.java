@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.ui;
 
 import io.memberlist.Node;
 import io.memberlist.ProbeTrace;
+import io.memberlist.spring.internal.ui.Incident.Cause;
 import io.memberlist.spring.internal.ui.Incident.Status;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,27 +11,26 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups membership events into incidents and keeps the most recent ones. Members that fail at
- * about the same time share an incident, so that a partition appears as one.
+ * Groups membership events into incidents, one for each cause, and keeps the most recent ones.
+ *
+ * <ol>
+ *   <li>What happens to a suspected or missing member continues its incident.
+ *   <li>Any other command that does harm begins an incident. One that repairs never does.
+ *   <li>A suspicion or failure joins the newest incident that explains it, or else begins one.
+ *   <li>A member that returns is back in its incident, even if it was no longer expected.
+ * </ol>
  */
 final class IncidentTracker {
 
   private static final int MAX_INCIDENTS = 20;
   private static final int MAX_PENDING_PROBES = 64;
   private static final long PROBE_EXPIRY_MILLIS = 10_000;
-
-  /** Failures of different members within this time are assumed to have the same cause. */
-  private static final long SAME_CAUSE_MILLIS = 10_000;
-
-  /** A member that fails again within this time continues its previous incident. */
-  private static final long RECURRENCE_MILLIS = 60_000;
-
-  /** A network command is assumed to have caused an incident that begins within this time. */
-  private static final long COMMAND_MILLIS = 30_000;
 
   /**
    * An unanswered probe, which may become a suspicion.
@@ -39,13 +39,9 @@ final class IncidentTracker {
    */
   private record UnansweredProbe(String by, ProbeTrace trace, long end) {}
 
-  private record Command(String text, long at) {}
-
   private final Deque<Incident> incidents = new ArrayDeque<>();
   private final Set<Incident> changed = new LinkedHashSet<>();
   private final Map<String, UnansweredProbe> pendingProbes = new LinkedHashMap<>();
-  private @Nullable Command command;
-  private long networkChangedAt;
   private int lastId;
 
   void onEvent(String kind, Node node, List<String> by, long now) {
@@ -70,8 +66,10 @@ final class IncidentTracker {
         step(incident, now, kind, name, Map.of());
       }
       case "left" -> {
-        var incident = find(name, now);
-        incident = incident == null ? begin() : incident;
+        var incident =
+            findOpen(name)
+                .or(() -> newest(each -> each.awaits(name) && each.explains(name, now)))
+                .orElseGet(() -> begin(Cause.UNKNOWN));
         incident.status(name, Status.LEFT);
         step(incident, now, kind, name, Map.of());
       }
@@ -82,31 +80,37 @@ final class IncidentTracker {
   }
 
   private void recovered(String name, String kind, Map<String, ?> details, long now) {
-    for (var incident : incidents) {
-      if (incident.isOpenFor(name)
-          || (incident.status(name) == Status.LEFT && kind.equals("returned"))) {
-        incident.status(name, Status.BACK);
-        step(incident, now, kind, name, details);
-        return;
-      }
-    }
+    findAbsent(name)
+        .ifPresent(incident -> {
+          incident.status(name, Status.BACK);
+          step(incident, now, kind, name, details);
+        });
   }
 
-  /** Records a command that concerns one member. */
-  void control(String node, String text, long now) {
-    var incident = find(node, now);
-    step(incident == null ? begin() : incident, now, "control", node, Map.of("text", text));
-  }
-
-  /** Records a network command, as a step of the open incident or as the cause of the next one. */
-  void network(String text, long now) {
-    networkChangedAt = now;
-    var last = incidents.peekFirst();
-    if (last != null && last.open() && last.causedByNetworkCommand()) {
-      step(last, now, "control", null, Map.of("text", text));
+  /** Records a command that harms a member, or cuts the network if the member is null. */
+  void harm(@Nullable String node, String text, long now) {
+    Incident incident;
+    if (node == null) {
+      newest(Incident::isStandingCut).ifPresent(replaced -> replaced.healed(now));
+      incident = begin(Cause.CUT);
     } else {
-      command = new Command(text, now);
+      incident = findOpen(node).orElseGet(() -> begin(Cause.MEMBER_COMMAND));
     }
+    step(incident, now, "control", node, Map.of("text", text));
+  }
+
+  /** Records a command that restarts a member, or heals the network if the member is null. */
+  void repair(@Nullable String node, String text, long now) {
+    var repaired =
+        node == null
+            ? newest(Incident::isStandingCut)
+            : findAbsent(node).or(() -> newest(incident -> incident.awaits(node)));
+    repaired.ifPresent(incident -> {
+      if (node == null) {
+        incident.healed(now);
+      }
+      step(incident, now, "control", node, Map.of("text", text));
+    });
   }
 
   /**
@@ -115,8 +119,8 @@ final class IncidentTracker {
   void unanswered(String by, ProbeTrace trace, long end) {
     var probe = new UnansweredProbe(by, trace, end);
     var incident = findOpen(trace.target());
-    if (incident != null) {
-      addProbeSteps(incident, probe);
+    if (incident.isPresent()) {
+      addProbeSteps(incident.get(), probe);
       return;
     }
     pendingProbes.put(trace.target(), probe);
@@ -143,17 +147,14 @@ final class IncidentTracker {
 
   /** Adds a detail to the member's latest suspicion. */
   void amend(String node, String name, Object value) {
-    var incident = findOpen(node);
-    if (incident != null && incident.amend("suspected", node, name, value)) {
-      changed.add(incident);
-    }
+    findOpen(node)
+        .filter(incident -> incident.amend("suspected", node, name, value))
+        .ifPresent(changed::add);
   }
 
   void confirmed(String node, String by, long fromMillis, long toMillis, long now) {
-    var incident = findOpen(node);
-    if (incident != null) {
-      step(incident, now, "confirmed", node, details("by", by, "from", fromMillis, "to", toMillis));
-    }
+    var details = details("by", by, "from", fromMillis, "to", toMillis);
+    findOpen(node).ifPresent(incident -> step(incident, now, "confirmed", node, details));
   }
 
   void everybodyKnows(String node, Map<String, ?> details, long atMillis) {
@@ -167,11 +168,12 @@ final class IncidentTracker {
     }
   }
 
-  /** Dismisses the failed members that are no longer among the given missing ones. */
-  void missing(Set<String> names, long now) {
+  /** Dismisses the failed members that are not among the given ones. */
+  void expected(Set<String> names, long now) {
     for (var incident : incidents) {
       for (var name : incident.missing()) {
-        if (!names.contains(name) && now - incident.lastStepTime(name) > SAME_CAUSE_MILLIS) {
+        if (!names.contains(name)
+            && now - incident.lastStepTime(name) > Incident.SAME_CAUSE_MILLIS) {
           incident.status(name, Status.DISMISSED);
           step(incident, now, "dismissed", name, Map.of());
         }
@@ -179,47 +181,27 @@ final class IncidentTracker {
     }
   }
 
-  private @Nullable Incident findOpen(String node) {
-    return incidents.stream().filter(incident -> incident.isOpenFor(node)).findFirst().orElse(null);
+  private Optional<Incident> newest(Predicate<Incident> test) {
+    return incidents.stream().filter(test).findFirst();
   }
 
-  /** Returns the member's open or recent incident, or null if there is none. */
-  private @Nullable Incident find(String node, long now) {
-    for (var incident : incidents) {
-      if (incident.isOpenFor(node)
-          || (incident.concerns(node) && now - incident.lastStepTime(node) < RECURRENCE_MILLIS)) {
-        return incident;
-      }
-    }
-    return null;
+  private Optional<Incident> findOpen(String node) {
+    return newest(incident -> incident.isOpenFor(node));
+  }
+
+  /** Returns the incident from which the member is not back yet. */
+  private Optional<Incident> findAbsent(String node) {
+    return newest(each -> each.status(node) != null && each.status(node) != Status.BACK);
   }
 
   /** Returns the incident to which a suspicion or failure belongs, beginning one if necessary. */
   private Incident findOrBegin(String node, long now) {
-    var known = find(node, now);
-    // What a network command causes does not continue an incident that was over before it.
-    if (known != null
-        && (known.isOpenFor(node)
-            || networkChangedAt - known.lastStepTime(node) < SAME_CAUSE_MILLIS)) {
-      return known;
-    }
-    var cause = command != null && now - command.at < COMMAND_MILLIS ? command : null;
-    command = null;
-    var last = incidents.peekFirst();
-    if (cause == null
-        && last != null
-        && last.open()
-        && now - last.lastFailureTime() < SAME_CAUSE_MILLIS) {
-      return last;
-    }
-    var incident = begin();
-    if (cause != null) {
-      step(incident, cause.at, "control", null, Map.of("text", cause.text));
-    }
-    return incident;
+    return findOpen(node)
+        .or(() -> newest(incident -> incident.explains(node, now)))
+        .orElseGet(() -> begin(Cause.UNKNOWN));
   }
 
-  private Incident begin() {
+  private Incident begin(Cause cause) {
     if (incidents.size() == MAX_INCIDENTS) {
       // every leave is an incident, and a rolling restart must not push out an ongoing failure
       var oldest =
@@ -230,7 +212,7 @@ final class IncidentTracker {
       incidents.remove(oldest);
       changed.remove(oldest);
     }
-    var incident = new Incident(++lastId);
+    var incident = new Incident(++lastId, cause);
     incidents.addFirst(incident);
     return incident;
   }

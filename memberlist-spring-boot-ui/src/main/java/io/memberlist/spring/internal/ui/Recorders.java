@@ -41,11 +41,21 @@ public final class Recorders {
   }
 
   /**
-   * Records a network command in every view, as a timeline entry and as a step of the open or next
-   * incident.
+   * Records in every view a command that causes an incident.
+   *
+   * @param node the member that it harms, or null if it cuts the network
    */
-  public void network(String text) {
-    byView.values().forEach(recorder -> recorder.network(text));
+  public void harm(@Nullable String node, String text) {
+    byView.values().forEach(recorder -> recorder.harm(node, text));
+  }
+
+  /**
+   * Records in every view a command that ends the cause of an incident.
+   *
+   * @param node the member that it restarts, or null if it heals the network
+   */
+  public void repair(@Nullable String node, String text) {
+    byView.values().forEach(recorder -> recorder.repair(node, text));
   }
 
   /** Records an unanswered probe in every view. */

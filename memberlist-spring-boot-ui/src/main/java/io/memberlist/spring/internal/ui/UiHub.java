@@ -16,6 +16,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -203,8 +204,12 @@ public final class UiHub {
     }
     var recorder = recorders.of(view.name());
     if (!nodes.isEmpty()) {
-      recorder.missing(
-          view.memberlist().missing().stream().map(Node::name).collect(Collectors.toSet()));
+      // A member that is back is listed before the recorder hears of it.
+      recorder.expected(
+          Stream.of(view.memberlist().missing(), view.memberlist().members())
+              .flatMap(List::stream)
+              .map(Node::name)
+              .collect(Collectors.toSet()));
     }
     var flapping = recorder.flapping();
     if (!flapping.isEmpty()) {
@@ -316,9 +321,6 @@ public final class UiHub {
     var feed = feed(view, now);
     var nodes = view.memberlist().allNodes();
     feed.recordConfirmations(view, nodes, now);
-    if (view.observing()) {
-      feed.recordMoves(views.shards(view));
-    }
     var pageState = readState(view, nodes, feed.jsonCache(), shared);
     sendAll(name, current, "log", feed.log(name, now), now);
     for (var incident : feed.changedIncidents()) {

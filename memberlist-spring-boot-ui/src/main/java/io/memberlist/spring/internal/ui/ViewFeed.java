@@ -15,7 +15,6 @@ final class ViewFeed {
   private final ViewRecorder recorder;
   private final MessageRates rates;
   private final PageStateReader.JsonCache jsonCache = new PageStateReader.JsonCache();
-  private final ShardMoves shardMoves = new ShardMoves();
   private PageState last;
   private long lastEntry;
   private Map<String, Accusation> accusations = Map.of();
@@ -82,11 +81,6 @@ final class ViewFeed {
       }
     });
     accusations = current;
-  }
-
-  /** Records the shards that have changed their owner since the last call. */
-  void recordMoves(List<ShardTable> shards) {
-    shardMoves.since(shards).forEach(sentence -> recorder.note("shards", null, sentence));
   }
 
   private static long unconfirmedTimeoutMillis(Memberlist memberlist) {

@@ -29,6 +29,7 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
   private final Deque<LogEntry> entries = new ArrayDeque<>();
   private final IncidentTracker incidents = new IncidentTracker();
   private final FlappingDetector flapping = new FlappingDetector();
+  private final ShardMoves shardMoves = new ShardMoves();
   private final Deque<Change> changes = new ArrayDeque<>();
   private long sequence;
 
@@ -111,11 +112,12 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
    * @param text a description for the reader
    */
   public synchronized void note(String kind, @Nullable String node, @Nullable String text) {
-    long now = clock.millis();
-    append(new LogEntry(++sequence, now, kind, node, List.of(), text));
-    if (kind.equals("control") && node != null) {
-      incidents.control(node, text == null ? "" : text, now);
-    }
+    append(new LogEntry(++sequence, clock.millis(), kind, node, List.of(), text));
+  }
+
+  /** Adds an entry for the shards that have changed their owner since the last call. */
+  public synchronized void shards(List<ShardTable> tables) {
+    shardMoves.since(tables).forEach(sentence -> note("shards", null, sentence));
   }
 
   private void append(LogEntry entry) {
@@ -134,14 +136,19 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
     return ROUTINE.contains(entry.kind());
   }
 
-  synchronized void network(String text) {
-    note("control", null, text);
-    incidents.network(text, clock.millis());
+  synchronized void harm(@Nullable String node, String text) {
+    note("control", node, text);
+    incidents.harm(node, text, clock.millis());
   }
 
-  /** Updates the missing members, which ends the incidents of those that were forgotten. */
-  synchronized void missing(Set<String> names) {
-    incidents.missing(names, clock.millis());
+  synchronized void repair(@Nullable String node, String text) {
+    note("control", node, text);
+    incidents.repair(node, text, clock.millis());
+  }
+
+  /** Ends the incidents of failed members that are neither missing any longer nor back. */
+  synchronized void expected(Set<String> names) {
+    incidents.expected(names, clock.millis());
   }
 
   /** Returns the number of suspicions in the last minute for each flapping member. */

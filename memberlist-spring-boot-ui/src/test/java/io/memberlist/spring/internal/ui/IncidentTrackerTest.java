@@ -57,10 +57,10 @@ class IncidentTrackerTest {
 
   @Test
   void aCutIsAnIncidentOfItsOwnAfterARestartThatNobodyNoticed() {
-    recorder.note("control", "b", "killed b");
-    recorder.note("control", "b", "restarted b");
+    recorder.harm("b", "killed b");
+    recorder.repair("b", "restarted b");
     pass(30);
-    recorder.network("cut the network");
+    recorder.harm(null, "cut the network");
     pass(2);
     suspected("b", "a");
     failed("b");
@@ -162,17 +162,27 @@ class IncidentTrackerTest {
   void anIncidentEndsWhenTheMemberIsMissedNoLonger() {
     failed("b");
     pass(3600);
-    recorder.missing(Set.of("b"));
+    recorder.expected(Set.of("b"));
     assertThat(recorder.allIncidents().get(0)).contains("\"open\":true");
 
-    recorder.missing(Set.of());
+    recorder.expected(Set.of());
 
     assertThat(recorder.allIncidents().get(0)).contains("\"open\":false", "dismissed");
   }
 
   @Test
+  void aPartitionThatNobodyCommandedIsOneIncident() {
+    for (int i = 0; i < 24; i++) {
+      pass(1);
+      failed("n" + i);
+    }
+
+    assertThat(recorder.allIncidents()).hasSize(1);
+  }
+
+  @Test
   void aPartitionIsOneIncident() {
-    recorder.network("cut the network");
+    recorder.harm(null, "cut the network");
     for (int i = 0; i < 12; i++) {
       pass(1);
       suspected("n" + i, "a");
@@ -191,12 +201,106 @@ class IncidentTrackerTest {
   void whatACommandForTheNetworkCausesIsAnIncidentOfItsOwn() {
     failed("b");
     pass(1);
-    recorder.network("cut the network");
+    recorder.harm(null, "cut the network");
     failed("c");
 
     assertThat(recorder.allIncidents()).hasSize(2);
     assertThat(recorder.allIncidents().get(0))
         .containsSubsequence("cut the network", "\"k\":\"failed\",\"n\":\"c\"");
+  }
+
+  /** The member that leaves beyond the cut is missed no longer once its goodbye gets through. */
+  @Test
+  void aMemberThatWasNoLongerExpectedIsBackWhenItReturns() {
+    cutOff("b", "c");
+    recorder.harm("b", "killed b");
+    recorder.harm("c", "told c to leave");
+    pass(20);
+    recorder.repair("b", "restarted b");
+    recorder.repair(null, "healed the network");
+    back("b");
+    recorder.expected(Set.of("b"));
+    pass(5);
+    recorder.repair("c", "restarted c");
+    back("c");
+
+    assertThat(recorder.allIncidents())
+        .singleElement()
+        .asString()
+        .contains("\"members\":{\"b\":\"BACK\",\"c\":\"BACK\"}")
+        .containsSubsequence("dismissed", "restarted c", "returned");
+  }
+
+  @Test
+  void aKillRightAfterAHealBeginsAnIncident() {
+    cutOff("b");
+    recorder.repair(null, "healed the network");
+    back("b");
+    pass(2);
+    recorder.harm("b", "killed b");
+    suspected("b", "a");
+    failed("b");
+
+    assertThat(recorder.allIncidents()).hasSize(2);
+    assertThat(recorder.allIncidents().get(0)).contains("killed b", "MISSING");
+    assertThat(recorder.allIncidents().get(1)).contains("healed", "BACK").doesNotContain("killed");
+  }
+
+  @Test
+  void aFailureSoonAfterAReturnBeginsAnIncident() {
+    failed("b");
+    back("b");
+    pass(20);
+    failed("b");
+
+    assertThat(recorder.allIncidents()).hasSize(2);
+  }
+
+  @Test
+  void aCutStaysOneIncidentWhateverSurroundsIt() {
+    recorder.harm("b", "paused b");
+    suspected("b", "a");
+    recorder.notifyRecover(node("b", NodeState.ALIVE, 2));
+    pass(3);
+    cutOff("b");
+    recorder.harm("x", "killed x");
+    failed("x");
+    pass(1);
+    failed("c");
+    pass(60);
+    failed("d");
+    recorder.repair(null, "healed the network");
+    pass(20);
+    List.of("b", "c", "d").forEach(this::back);
+    suspected("y", "b");
+    recorder.notifyRecover(node("y", NodeState.ALIVE, 2));
+
+    assertThat(recorder.allIncidents()).hasSize(3);
+    assertThat(recorder.allIncidents().get(1))
+        .contains("cut the network", "healed the network")
+        .contains("{\"b\":\"BACK\",\"c\":\"BACK\",\"d\":\"BACK\",\"y\":\"BACK\"}");
+  }
+
+  @Test
+  void aRestartContinuesTheIncidentOfALeaveHoweverOld() {
+    recorder.harm("b", "told b to leave");
+    recorder.notifyLeave(node("b", NodeState.LEFT, 1));
+    pass(600);
+    recorder.repair("b", "restarted b");
+    back("b");
+
+    assertThat(recorder.allIncidents())
+        .singleElement()
+        .asString()
+        .containsSubsequence("BACK", "told b to leave", "left", "restarted b", "returned");
+  }
+
+  private void cutOff(String... names) {
+    recorder.harm(null, "cut the network");
+    for (var name : names) {
+      suspected(name, "a");
+      failed(name);
+    }
   }
 
   @Test
