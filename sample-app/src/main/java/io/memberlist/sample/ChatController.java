@@ -2,6 +2,7 @@ package io.memberlist.sample;
 
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.spring.autoconfigure.NodeTags;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -21,12 +22,19 @@ class ChatController {
   /** The name of this instance, and those of the others whose browsers it reaches now. */
   record Instance(String name, List<String> others) {}
 
-  private final Memberlist memberlist;
-  private final boolean relayed;
+  /** The tag by which an instance tells the others that it relays the chat. */
+  private static final String TAG = "chat";
 
-  ChatController(Memberlist memberlist, @Value("${memberlist.websocket.enabled}") boolean relayed) {
+  private final Memberlist memberlist;
+
+  ChatController(
+      Memberlist memberlist,
+      NodeTags tags,
+      @Value("${memberlist.websocket.enabled}") boolean relayed) {
     this.memberlist = memberlist;
-    this.relayed = relayed;
+    if (relayed) {
+      tags.put(TAG, "on"); // The node has not started yet, so it joins with this tag.
+    }
   }
 
   @SubscribeMapping("/instance")
@@ -34,7 +42,8 @@ class ChatController {
     var own = memberlist.localNode();
     var others =
         memberlist.members().stream()
-            .filter(member -> relayed && Objects.equals(application(member), application(own)))
+            .filter(member -> own.tags().containsKey(TAG) && member.tags().containsKey(TAG))
+            .filter(member -> Objects.equals(application(member), application(own)))
             .map(Node::name)
             .filter(name -> !name.equals(own.name()));
     return new Instance(own.name(), others.sorted().toList());

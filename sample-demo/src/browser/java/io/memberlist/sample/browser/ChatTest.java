@@ -49,6 +49,24 @@ class ChatTest {
     }
   }
 
+  @Test
+  void anInstanceThatDoesNotRelayIsLeftOut(Browser browser) {
+    try (var first = Sample.start("first");
+        var deaf =
+            Sample.start(
+                "deaf",
+                "--memberlist.join.seeds=" + first.address(),
+                "--memberlist.websocket.enabled=false")) {
+      browser.await(() -> first.memberlist().numMembers() == 2);
+      browser.await(() -> deaf.memberlist().numMembers() == 2);
+
+      open(browser, first, "first");
+      assertThat(browser.text("#status")).contains("it reaches no other instance");
+      open(browser, deaf, "deaf");
+      assertThat(browser.text("#status")).contains("it reaches no other instance");
+    }
+  }
+
   private static void open(Browser browser, Sample sample, String name) {
     browser.go(sample.url() + "chat.html");
     browser.await(() -> browser.text("#status").contains("Connected to " + name));
