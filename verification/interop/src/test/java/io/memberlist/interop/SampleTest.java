@@ -38,7 +38,7 @@ class SampleTest {
 
   @Test
   void threeProcessesAreOneClusterAndNoticeWhoLeavesAndWhoDies() {
-    var first = start(SampleProcess.fromPages(host, "--sample.demo-nodes=0 --spring"));
+    var first = start(SampleProcess.fromPages(host, "app.jar --server.port=8080"));
     var second = start(SampleProcess.fromPages(host, "app.jar --server.port=8081"));
     var third = start(SampleProcess.fromPages(host, "app.jar --server.port=8082"));
     var all = Set.of(first.name(), second.name(), third.name());
@@ -64,6 +64,23 @@ class SampleTest {
     var dying = second.name();
     second.close();
     first.awaitLine("failed " + dying);
+  }
+
+  @Test
+  void aNewProcessJoinsAfterTheFirstWasKilled() {
+    var first = start(SampleProcess.fromPages(host, "app.jar --server.port=8080"));
+    var second = start(SampleProcess.fromPages(host, "app.jar --server.port=8081"));
+    var both = Set.of(first.name(), second.name());
+    Await.until("the second joins", () -> second.members().equals(both));
+    first.close();
+
+    var third = start(SampleProcess.fromPages(host, "app.jar --server.port=8082"));
+
+    var living = Set.of(second.name(), third.name());
+    Await.until(
+        () -> third.members() + " are " + living,
+        Await.LIMIT,
+        () -> third.members().equals(living));
   }
 
   @Test
