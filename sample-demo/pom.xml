@@ -83,6 +83,11 @@
         </dependency>
         <dependency>
           <groupId>org.seleniumhq.selenium</groupId>
+          <artifactId>selenium-firefox-driver</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.seleniumhq.selenium</groupId>
           <artifactId>selenium-support</artifactId>
           <scope>test</scope>
         </dependency>

@@ -1,7 +1,6 @@
 /** Adds the demo's controls to the live page, which loads this module if there are demo nodes. */
 import { html, nothing, render } from '../lib/lit-html/lit-html.js';
 import { repeat } from '../lib/lit-html/directives/repeat.js';
-import { fitted } from '../names.js';
 import { clock } from '../words.js';
 
 /** The steps of the guided tour. Each is [title, subtitle, button label, command, explanation, completion test]. */
@@ -23,8 +22,10 @@ const TOUR = [
     (s, seen) => seen.doubted],
 ];
 
-const EVENT_LENGTH = 14;
 const KEY_BYTES = 32;
+/** A refusal stays at least this long, because the page may learn of its cause only after the server. */
+const REFUSAL_MS = 5000;
+const KEY_ITEM = 'memberlist.demo.key.';
 
 function euros(cents) {
   return `€${(cents / 100).toFixed(2)}`;
@@ -39,16 +40,18 @@ function did(story, what) {
 }
 
 export function start({ state, ui, changed, base }) {
-  let message = '';
-  let keyNote = '';
+  /** The messages beside the toolbar, by their subject. Each is shown for as long as its `holds` returns true. */
+  const notes = new Map();
   let text = 'hello';
   let demo = { nodes: [], cut: null };
+  let responding = true;
   /** The status expected from a pending command such as kill, by node name. It is shown until the server responds. */
   const commanded = new Map();
   /** The number of commands that the server has not yet answered. */
   let pending = 0;
   const seen = { cut: false, slowed: null, doubted: false };
-  let at = 0;
+  const tourItem = `memberlist.demo.tour.${state.hello.instance}`;
+  let at = Number(sessionStorage.getItem(tourItem));
 
   const find = (name) => demo.nodes.find((n) => n.name === name);
   const status = (name) => commanded.get(name) ?? find(name)?.status;
@@ -56,42 +59,57 @@ export function start({ state, ui, changed, base }) {
   const isMember = (name) => ['ALIVE', 'SUSPECT'].includes(state.members.get(name)?.s);
   const lost = () => (state.connection === 'lost' ? 'not connected' : null);
 
-  /** Sends a command, and returns whether it was carried out. */
-  async function call(method, path, body) {
+  /** Returns whether a refusal names a member that is still suspected, missing, stopped or cut off. */
+  function namesAnAbsentee(refusal) {
+    const troubled = [...state.everyone.values()].filter((m) => ['SUSPECT', 'DEAD'].includes(m.s)).map((m) => m.n);
+    const outside = demo.nodes.map((n) => n.name).filter((name) => !runs(name) || !isMember(name));
+    return [...troubled, ...outside].some((name) => refusal.includes(`'${name}'`) || refusal.startsWith(`${name} `));
+  }
+
+  /**
+   * Sends a command, and returns the response if it was carried out. The page shows `doing` meanwhile. A refusal is
+   * not shown if `achieved` says that the command had nothing left to do.
+   */
+  async function call(method, path, body = {}, { doing, achieved } = {}) {
+    const subject = `${method} ${path}`;
+    notes.delete('unavailable');
+    notes.set(subject, { text: doing, holds: () => Boolean(doing) });
     pending += 1;
     changed();
-    try {
-      const answer = await fetch(`${base}${path}`, {
-        method, body: body === undefined ? '{}' : JSON.stringify(body),
-        headers: { 'Content-Type': 'application/json', 'X-Memberlist-Demo': '1' },
-      });
-      message = answer.ok ? '' : (await answer.json()).error;
-    } catch {
-      message = 'The application is not responding.';
-    }
-    const done = !message;
+    const answer = await fetch(`${base}${path}`, {
+      method, body: JSON.stringify(body), headers: { 'Content-Type': 'application/json', 'X-Memberlist-Demo': '1' },
+    }).catch(() => null);
     pending -= 1;
     await refresh();
-    return done;
+    notes.delete(subject);
+    const until = performance.now() + REFUSAL_MS;
+    if (!answer) {
+      notes.set('silence', { text: 'The application is not responding.', holds: () => !responding || performance.now() < until });
+    } else if (!answer.ok && !achieved?.()) {
+      const refusal = (await answer.json().catch(() => ({}))).error ?? `The command was refused with status ${answer.status}.`;
+      notes.set(subject, { text: refusal, holds: () => namesAnAbsentee(refusal) || performance.now() < until });
+    }
+    changed();
+    return answer?.ok ? answer : null;
   }
 
   async function refresh() {
-    try {
-      const response = await fetch(base);
-      if (!response.ok) return;
-      const answer = await response.json();
-      // The answer may be older than a pending cut or heal, whose effect is already shown.
-      demo = pending ? { ...answer, cut: demo.cut } : answer;
-    } catch { /* The page's event stream already reports a lost connection. */ }
+    const answer = await fetch(base).then((response) => (response.ok ? response.json() : null)).catch(() => null);
+    responding = Boolean(answer);
+    // The answer may be older than a pending cut or heal, whose effect is already shown.
+    if (answer) demo = pending ? { ...answer, cut: demo.cut } : answer;
     changed();
   }
 
   async function node(name, command, body, becomes) {
     if (becomes) commanded.set(name, becomes);
-    await call('POST', `/nodes/${encodeURIComponent(name)}/${command}`, body);
+    await call('POST', `/nodes/${encodeURIComponent(name)}/${command}`, body, { achieved: () => find(name)?.status === becomes });
     if (commanded.get(name) === becomes) commanded.delete(name);
     changed();
   }
+
+  /** Returns the member whose tag a visitor can change. */
+  const taggable = () => demo.nodes.findLast((n) => !n.protected && runs(n.name));
 
   /** Splits the node names into two halves, as the server does for a partition. */
   function halves() {
@@ -107,10 +125,13 @@ export function start({ state, ui, changed, base }) {
     key: async () => {
       // The browser makes the key, so that only this visitor learns it.
       const key = btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(KEY_BYTES))));
-      if (await call('POST', '/keys', { key })) keyNote = `Start further processes with --memberlist.secret-key=${key}`;
-      changed();
+      const { fingerprint } = await (await call('POST', '/fingerprint', { key }))?.json() ?? {};
+      if (!fingerprint) return;
+      // The key is stored first, because the change goes on if the page is reloaded.
+      sessionStorage.setItem(KEY_ITEM + fingerprint, key);
+      call('POST', '/keys', { key }, { doing: 'Changing the key…' });
     },
-    'old-key': () => call('DELETE', '/keys'),
+    'old-key': () => call('DELETE', '/keys', {}, { doing: 'Removing the old key…' }),
     event: () => call('POST', '/events', { node: state.hello.self, text }),
     price: (name = state.hello.self) => node(name, 'price'),
     send: (name) => call('POST', '/events', { node: name, text }),
@@ -121,9 +142,8 @@ export function start({ state, ui, changed, base }) {
     resume: (name) => node(name, 'resume', undefined, 'running'),
     start: (name) => node(name, 'start', undefined, 'running'),
     tags: () => {
-      const { name, tags } = demo.nodes.findLast((n) => !n.protected && runs(n.name)) ?? {};
-      if (name) call('PUT', `/nodes/${encodeURIComponent(name)}/tags`, { ...tags, zone: { a: 'b', b: 'c', c: 'a' }[tags?.zone] ?? 'a' });
-      else message = 'no demo member is running';
+      const { name, tags } = taggable();
+      call('PUT', `/nodes/${encodeURIComponent(name)}/tags`, { ...tags, zone: { a: 'b', b: 'c', c: 'a' }[tags?.zone] ?? 'a' });
     },
   };
 
@@ -151,30 +171,45 @@ export function start({ state, ui, changed, base }) {
   /** Runs a command of the toolbar, or says why not. The panel "More" closes, because it would cover the result. */
   function give(command, why, member) {
     closeMore();
-    if (why) message = why;
+    const reason = why();
+    if (reason) notes.set('unavailable', { text: reason, holds: () => why() === reason });
     else commands[command](member);
     changed();
   }
 
-  /** Renders a button. Cut and heal share their place, so they ignore the second click of a double click. */
-  function button(command, label, why = lost(), member = undefined) {
-    return html`<button type="button" data-command=${command} aria-disabled=${why ? 'true' : 'false'} title=${why ?? nothing}
+  /**
+   * Renders a button. `why` returns the reason why it is unavailable, if it is. Cut and heal share their place, so they
+   * ignore the second click of a double click.
+   */
+  function button(command, label, why = lost, member = undefined) {
+    return html`<button type="button" data-command=${command} aria-disabled=${why() ? 'true' : 'false'} title=${why() ?? nothing}
       @click=${(e) => { if (e.detail < 2 || !['cut', 'heal'].includes(command)) give(command, why, member); }}>${label}</button>`;
+  }
+
+  /** Renders the messages whose cause lasts, and the key in use if this tab has made it. */
+  function messages() {
+    notes.forEach((note, subject) => { if (!note.holds()) notes.delete(subject); });
+    const key = sessionStorage.getItem(KEY_ITEM + demo.key);
+    const option = `--memberlist.secret-key=${key}`;
+    return html`<div id="notes" role="status">${[...notes.values()].map((note) => html`<p>${note.text}</p>`)}
+      ${key ? html`<p id="key"><span>Start further processes with <span class="mono">${option}</span></span>
+        <button type="button" aria-label="Copy the option with the key" @click=${() => ui.copy(option)}>Copy</button></p>` : nothing}</div>`;
   }
 
   function toolbar() {
     const price = button('price', 'Raise the price');
     const noText = () => (text.trim() ? lost() : 'the event needs a text');
     const unlisted = demo.nodes.map((n) => n.name).filter((name) => !runs(name) && !state.everyone.has(name));
-    return html`<span role="status" class="soft">${message || keyNote}</span><div class="toolbar" role="group" aria-label="Commands">
+    return html`<div class="toolbar" role="group" aria-label="Commands">
       ${button('add', 'Add a member')}${demo.cut ? button('heal', 'Heal the network') : button('cut', 'Cut the network')}
       ${ui.narrow ? nothing : price}
       <details class="more-commands"><summary>More</summary><div>${ui.narrow ? price : nothing}
-        ${unlisted.map((name) => button('start', `Start ${name} again`, lost(), name))}
-        ${button('key', 'Change the key', state.keys ? lost() : 'not encrypted: start with memberlist.secret-key')}
-        ${state.keys > 1 ? button('old-key', 'Remove the old key') : nothing}${button('tags', 'Change a tag')}
-        <form @submit=${(e) => { e.preventDefault(); give('event', noText()); }}><label for="event-text">Event text</label>
-          <input id="event-text" maxlength="200" .value=${text} @input=${(e) => { text = e.target.value; changed(); }}>${button('event', 'Send an event', noText())}</form>
+        ${unlisted.map((name) => button('start', `Start ${name} again`, lost, name))}
+        ${button('key', 'Change the key', () => (state.keys ? lost() : 'not encrypted: start with memberlist.secret-key'))}
+        ${state.keys > 1 ? button('old-key', 'Remove the old key') : nothing}
+        ${button('tags', 'Change a tag', () => (taggable() ? lost() : 'no demo member is running'))}
+        <form @submit=${(e) => { e.preventDefault(); give('event', noText); }}><label for="event-text">Event text</label>
+          <input id="event-text" maxlength="200" .value=${text} @input=${(e) => { text = e.target.value; changed(); }}>${button('event', 'Send an event', noText)}</form>
         <a href="chat.html">Chat across instances</a></div></details></div>`;
   }
 
@@ -183,10 +218,16 @@ export function start({ state, ui, changed, base }) {
     return demo.nodes.find((n) => !n.protected && status(n.name) === 'running' && state.members.get(n.name)?.s === 'ALIVE')?.name;
   }
 
+  function goTo(step) {
+    at = step;
+    sessionStorage.setItem(tourItem, at);
+    changed();
+  }
+
   function tour() {
-    while (at < TOUR.length && TOUR[at][5](state, seen)) at += 1;
+    while (at < TOUR.length && TOUR[at][5](state, seen)) goTo(at + 1);
     const end = html`<div class="line"><h2 id="tour-head">That was the tour</h2><p class="soft">Every incident can be replayed below.</p>
-      <button type="button" id="tour-close" @click=${() => { at = Infinity; changed(); }}>Close</button></div>`;
+      <button type="button" id="tour-close" @click=${() => goTo(Infinity)}>Close</button></div>`;
     if (at >= TOUR.length) return end;
     const [what, shows, label, command, why] = TOUR[at];
     const name = example();
@@ -210,7 +251,7 @@ export function start({ state, ui, changed, base }) {
           <tbody>${lastRuns.map((run) => html`<tr><td>${run.n}</td><td><time>${clock(run.t)}</time></td><td>${run.on}</td></tr>`)}</tbody></table></section>
       <section id="demo-price" class="card half" aria-labelledby="demo-price-head">
         <div class="head"><h2 id="demo-price-head">A cache that stays fresh</h2><span class="soft">Each member reads the price from its own cache, four times a second.</span></div>
-        <table><thead><tr><th scope="col">Member</th><th scope="col">Price</th><th scope="col">Database reads</th><th scope="col">Change</th></tr></thead>
+        <table><thead><tr><th scope="col">Member</th><th scope="col">Price</th><th scope="col">DB reads</th><th scope="col">Change</th></tr></thead>
           <tbody>${repeat(prices, (one) => one.n, (one) => html`<tr data-name=${one.n}><td>${one.n}</td><td class="price">${euros(one.cents)}</td><td>${one.reads}</td>
             <td><button type="button" aria-label="Raise the price on ${one.n}" @click=${() => commands.price(one.n)}>Raise</button></td></tr>`)}</tbody></table></section>`;
   }
@@ -220,8 +261,6 @@ export function start({ state, ui, changed, base }) {
 
   ui.truth = (name) => (status(name) === 'running' ? undefined : status(name));
   ui.remark = (name) => {
-    const { from, text: said, known } = state.arrival ?? {};
-    if (known?.includes(name)) return `${name === from ? 'sent' : 'got'} “${fitted(said, EVENT_LENGTH)}”`;
     const price = state.work?.prices.find((one) => one.n === name);
     if (!price || ui.plan.crowded) return undefined;
     return `${euros(price.cents)}${state.work.holders.includes(name) ? ' · has the job' : ''}`;
@@ -231,13 +270,15 @@ export function start({ state, ui, changed, base }) {
   ui.extras.push(() => {
     if (demo.cut && (state.groups?.length ?? 1) > 1) seen.cut = true;
     if (state.members.get(seen.slowed)?.h >= 1) seen.doubted = true;
-    render(toolbar(), document.getElementById('controls'));
+    render([toolbar(), messages()], document.getElementById('controls'));
     render(state.work ? work() : nothing, workPlace);
     const place = document.getElementById('tour');
     place.hidden = at === Infinity;
     render(place.hidden ? nothing : tour(), place);
   });
-  document.addEventListener('pointerdown', (event) => { if (!event.target.closest('.more-commands')) closeMore(); });
+  for (const type of ['pointerdown', 'focusin']) {
+    document.addEventListener(type, (event) => { if (!event.target.closest('.more-commands')) closeMore(); });
+  }
   document.addEventListener('keydown', (event) => { if (event.key === 'Escape') closeMore(); });
   refresh();
   setInterval(() => { if (!document.hidden && state.connection !== 'lost') refresh(); }, 2000);

@@ -82,7 +82,7 @@ class ApplicationsTest {
 
   private static TreeSet<String> members(Browser browser) {
     var members = new TreeSet<String>();
-    for (var row : browser.all("#members tbody tr")) {
+    for (var row : browser.all("#members tbody tr:not(.problems)")) {
       WebElement name = row.findElement(By.cssSelector(".row"));
       members.add(name.getText() + " " + row.findElement(By.cssSelector(".state")).getText());
     }

@@ -216,12 +216,16 @@ final class Browser implements AutoCloseable {
         driver.executeScript("return document.querySelector(arguments[0]).textContent", css));
   }
 
-  /** Text of a member's row in the table; empty if there is none. */
+  /** Text of a member's row in the table, with its problems; empty if there is none. */
   String row(String name) {
-    return all("#members tbody tr").stream()
-        .map(WebElement::getText)
-        .filter(text -> text.startsWith(name))
+    var problems = By.xpath("following-sibling::tr[1][@class='problems']");
+    return all("#members tbody tr:not(.problems)").stream()
+        .filter(row -> row.getText().startsWith(name))
         .findFirst()
+        .map(row ->
+            row.findElements(problems).stream()
+                .map(WebElement::getText)
+                .reduce(row.getText(), (text, more) -> text + "\n" + more))
         .orElse("");
   }
 

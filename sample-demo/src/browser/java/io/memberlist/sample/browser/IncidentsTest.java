@@ -11,6 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.openqa.selenium.Keys;
 
 /** Incidents in a busy cluster. The tests report the events themselves, so no timeout must pass. */
 @ExtendWith(SharedBrowser.class)
@@ -106,6 +107,28 @@ class IncidentsTest {
       recorder.notifyLeave(ManyMembers.node(member, NodeState.LEFT, 1));
     }
     browser.await(() -> browser.content("#incident").contains("node-" + (to - 1)));
+  }
+
+  @Test
+  void aLongIncidentShowsItsLatestStepAndAReplayReturnsTheFocus(Browser browser) {
+    recorder.notifySuspect(FAILED, List.of("node-007"));
+    browser.await(() -> browser.content(".steps").contains("node-096 is suspected"));
+    for (int i = 0; i < 8; i++) {
+      recorder.notifyRecover(FAILED);
+      recorder.notifySuspect(FAILED, List.of("node-007"));
+    }
+    recorder.notifyLeave(FAILED);
+    browser.await(() -> browser.content(".steps").contains("node-096 is missing"));
+
+    var course = browser.all(".course").getFirst().getRect();
+    var latest = browser.all(".steps li").getLast().getRect();
+    assertThat(latest.y).isBetween(course.y, course.y + course.height - latest.height + 1);
+
+    browser.click("#replay-start");
+    browser.await(() -> !browser.all("#replay-end").isEmpty());
+    browser.all("#replay-end").getFirst().sendKeys(Keys.ENTER);
+    browser.await(() -> browser.all("#replay").isEmpty());
+    assertThat(browser.all("#picture:focus-within")).hasSize(1);
   }
 
   @Test

@@ -153,6 +153,9 @@ class LivePageTest {
     browser.click(".more-commands summary");
     browser.all("h1").get(0).click();
     assertThat(browser.all(".more-commands[open]")).isEmpty();
+    browser.click(".more-commands summary");
+    browser.all(".more-commands a").get(0).sendKeys(Keys.TAB);
+    assertThat(browser.all(".more-commands[open]")).isEmpty();
 
     browser.clickMember("demo-3");
     browser.await(() -> !browser.all("#menu").isEmpty());

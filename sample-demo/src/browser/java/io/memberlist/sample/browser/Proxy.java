@@ -38,8 +38,8 @@ final class Proxy implements AutoCloseable {
     open.forEach(Proxy::end);
   }
 
-  /** Answers every further request itself. */
-  void refuse(String status) {
+  /** Answers every further request itself, or passes them on again if the status is null. */
+  void refuse(@Nullable String status) {
     refusal = status;
     cut();
   }

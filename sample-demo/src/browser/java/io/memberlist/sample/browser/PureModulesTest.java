@@ -86,6 +86,8 @@ class PureModulesTest {
           status: 'LEFT' | This node has left the cluster
           only: 1, join: { joined: false, seeds: ['x:1'], failures: { 'x:1': 'refused' } } | Alone so far – no seed has answered
           only: 1 | Alone – nobody has joined yet
+          only: 2, members: { a: { s: 'LEFT' } } | Alone – all other members have gone
+          only: 1, stories: [{ members: { b: 'DISMISSED' }, steps: [] }] | Alone – all other members have gone
           groups: [['a', 'b', 'c'], ['d', 'e', 'f']], members: { d: { s: 'SUSPECT' } } | Two groups do not see each other
           members: { c: { s: 'SUSPECT', suspicion: { accusers: ['a'], deadline: now + 4200 } } } | c does not answer – decision in 4.2 s
           members: { b: { s: 'SUSPECT' }, c: { s: 'SUSPECT' } } | 2 of 6 members are suspected: b and c

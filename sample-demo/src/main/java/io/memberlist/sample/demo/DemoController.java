@@ -38,8 +38,10 @@ class DemoController {
 
   private final DemoNodes nodes;
   private final DemoCommands commands;
+  private final DemoKeys keys;
 
-  DemoController(DemoNodes nodes, DemoCommands commands) {
+  DemoController(DemoNodes nodes, DemoCommands commands, DemoKeys keys) {
+    this.keys = keys;
     this.nodes = nodes;
     this.commands = commands;
   }
@@ -50,7 +52,7 @@ class DemoController {
     return ResponseEntity.ok().cacheControl(CacheControl.noCache()).body(SCRIPT);
   }
 
-  /** Returns the nodes, the current partition and the node limit. */
+  /** Returns the nodes, the current partition, the fingerprint of the key and the node limit. */
   @GetMapping
   Map<String, @Nullable Object> demo() {
     var list = new ArrayList<Map<String, Object>>();
@@ -77,6 +79,7 @@ class DemoController {
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
     answer.put("nodes", list);
     answer.put("cut", groups.isEmpty() ? null : groups);
+    answer.put("key", keys.inUse());
     answer.put("limits", Map.of("nodes", DemoNodes.LIMIT));
     return answer;
   }
@@ -157,6 +160,12 @@ class DemoController {
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void rotateKey(@RequestBody Key body) {
     commands.rotateKey(body.key() == null ? "" : body.key());
+  }
+
+  /** Answers for the page, which cannot compute a hash unless it is local or uses HTTPS. */
+  @PostMapping("/fingerprint")
+  Map<String, String> fingerprint(@RequestBody Key body) {
+    return Map.of("fingerprint", DemoKeys.fingerprint(body.key() == null ? "" : body.key()));
   }
 
   @DeleteMapping("/keys")

@@ -31,13 +31,26 @@ final class DemoKeys {
 
   /** Makes all members encrypt with a key, which is given in Base64. */
   void rotate(String base64) {
-    byte[] key;
+    var key = parse(base64);
+    await("now encrypting with key " + KeyRotation.fingerprint(key), rotation().rotate(key));
+  }
+
+  /** Returns the fingerprint of a key, which is given in Base64. */
+  static String fingerprint(String base64) {
+    return KeyRotation.fingerprint(parse(base64));
+  }
+
+  /** Returns the fingerprint of the key that encrypts, or null without encryption. */
+  @Nullable String inUse() {
+    return keys().stream().findFirst().map(KeyRotation::fingerprint).orElse(null);
+  }
+
+  private static byte[] parse(String base64) {
     try {
-      key = Keyring.parseKey(base64);
+      return Keyring.parseKey(base64);
     } catch (InvalidKeyException _) {
       throw new RefusedException(HttpStatus.BAD_REQUEST, "a key is 16, 24 or 32 bytes in Base64");
     }
-    await("now encrypting with key " + KeyRotation.fingerprint(key), rotation().rotate(key));
   }
 
   /** Removes all keys but the one that encrypts. */

@@ -150,7 +150,12 @@ function restless(state) {
 
 function alone(state, now) {
   const join = state.join ?? { seeds: [], failures: {} };
-  const own = state.everyone.values().next().value;
+  const own = [...state.everyone.values()].find((m) => m.s !== 'LEFT');
+  const invitation = own ? `Other nodes can join with memberlist.join.seeds=${own.a}` : '';
+  // The incidents remember those who have gone for longer than the member list does.
+  if (state.everyone.size > 1 || state.stories?.some((s) => Object.keys(s.members ?? {}).length)) {
+    return { tone: 'info', text: 'Alone – all other members have gone', reason: `They have left, or are no longer expected. ${invitation}`, key: 'deserted' };
+  }
   if (join.seeds?.length && !join.joined) {
     const reasons = Object.entries(join.failures ?? {}).map(([seed, why]) => `${seed}: ${why}`);
     const next = join.nextAttempt ? ` Next attempt in ${seconds(Math.max(0, join.nextAttempt - now))}.` : '';
@@ -162,12 +167,7 @@ function alone(state, now) {
       about: [own?.n],
     };
   }
-  return {
-    tone: 'info',
-    text: 'Alone – nobody has joined yet',
-    reason: own ? `Other nodes can join with memberlist.join.seeds=${own.a}` : '',
-    key: 'alone',
-  };
+  return { tone: 'info', text: 'Alone – nobody has joined yet', reason: invitation, key: 'alone' };
 }
 
 /**

@@ -9,6 +9,7 @@ import { jobs } from './jobs.js';
 const CLEARS = 3;
 const NAMES = 6;
 const REFRESH_MS = 2000;
+const PATIENCE_MS = 10_000;
 
 const distinct = (values) => [...new Set(values)];
 
@@ -54,7 +55,7 @@ function settings(view, ui) {
 async function ownerOf(key) {
   const base64 = btoa(String.fromCharCode(...new TextEncoder().encode(key))).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
   try {
-    const answer = await fetch(`owner?base64=${base64}`);
+    const answer = await fetch(`owner?base64=${base64}`, { signal: AbortSignal.timeout(PATIENCE_MS) });
     return answer.ok ? await answer.json() : { notice: `The lookup was refused with status ${answer.status}.` };
   } catch {
     return { notice: 'The application is not responding.' };
@@ -62,13 +63,13 @@ async function ownerOf(key) {
 }
 
 /** Shows the owner of a key, and keeps the answer up to date until another key is looked up. */
-async function lookUp(event, state, ui) {
+async function lookUp(event, ui) {
   event.preventDefault();
   const key = event.target.elements.key.value;
   let shown = { notice: 'Asking…' };
   ui.setOwner(shown);
   while (ui.owner === shown) {
-    const answer = document.hidden || state.connection === 'lost' ? shown : await ownerOf(key);
+    const answer = document.hidden ? shown : await ownerOf(key);
     if (ui.owner !== shown) return;
     shown = answer;
     ui.setOwner(shown);
@@ -88,7 +89,7 @@ function found(answer) {
 }
 
 function owner(state, ui) {
-  return state.overview.ownership ? card('owner', 'Who owns a key?', '', html`<form @submit=${(e) => lookUp(e, state, ui)}>
+  return state.overview.ownership ? card('owner', 'Who owns a key?', '', html`<form @submit=${(e) => lookUp(e, ui)}>
       <label class="hidden" for="owner-key">Key</label><input id="owner-key" name="key" required maxlength="1000" placeholder="a key, such as a tenant’s ID">
       <button>Look up</button></form><div role="status">${found(ui.owner)}</div>`, false) : nothing;
 }

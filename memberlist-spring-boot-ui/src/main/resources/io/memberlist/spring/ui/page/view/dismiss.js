@@ -16,7 +16,7 @@ async function dismiss(event, name, state, ui) {
   } catch {
     why = 'The application is not responding';
   }
-  ui.setRefusal(why && { name, why });
+  ui.setRefusal(name, why);
 }
 
 function request(name, state) {
@@ -25,14 +25,15 @@ function request(name, state) {
 
 export function dismissal(state, ui) {
   const names = [...state.everyone.values()].filter((m) => m.s === 'DEAD').map((m) => m.n);
+  // A refusal ends with its member's absence, and with the connection: the application that returns may accept.
+  ui.refusals.forEach((why, name) => { if (!why || !names.includes(name) || state.connection === 'lost') ui.refusals.delete(name); });
   // Demo nodes are no instances of the application, so a dismissal does not change their views.
   if (!names.length || state.view !== state.hello.self) return nothing;
   if (!state.hello.operations) {
     return html`<p id="dismiss" class="soft">If a missing member is gone for good, dismiss it with ${request(names[0], state)}.
       The endpoint must be exposed, with <span class="mono">management.endpoint.memberlist.access=unrestricted</span>.</p>`;
   }
-  const refusal = names.includes(ui.refusal?.name) ? ui.refusal : null;
   return html`<div id="dismiss"><span class="soft">Gone for good? Then all instances can stop waiting:</span>
     ${repeat(names.slice(0, ui.rows), (name) => name, (name) => html`<button type="button" @click=${(e) => dismiss(e, name, state, ui)}>Dismiss ${safe(name)}</button>`)}
-    <p role="status">${refusal ? html`The endpoint has not dismissed it (${safe(refusal.why)}). Send ${request(refusal.name, state)} yourself.` : nothing}</p></div>`;
+    <div role="status">${[...ui.refusals].map(([name, why]) => html`<p>The endpoint has not dismissed it (${safe(why)}). Send ${request(name, state)} yourself.</p>`)}</div></div>`;
 }

@@ -34,12 +34,9 @@ export function header(state, ui) {
     <button type="button" aria-label="Help and keyboard shortcuts" @click=${ui.openHelp}>?</button>`;
 }
 
-export function bar(state, ui) {
+function connection(state, ui) {
   if (state.problem) {
     return html`<div><span>${state.problem}</span></div>`;
-  }
-  if (ui.defect) {
-    return html`<div><span>Something went wrong: ${ui.defect}. Please reload the page.</span></div>`;
   }
   if (state.connection !== 'lost') {
     return nothing;
@@ -49,4 +46,8 @@ export function bar(state, ui) {
   return html`<div><span>Connection to this application lost ${seconds(silent)} ago – this view is out of date.
     ${wait > 0 ? `Trying again in ${seconds(wait)}.` : 'Trying again.'}</span>
     <button type="button" @click=${ui.retry}>Try now</button></div>`;
+}
+
+export function bar(state, ui) {
+  return [connection(state, ui), ui.defect ? html`<div><span>Something went wrong: ${ui.defect}. Please reload the page.</span></div>` : nothing];
 }

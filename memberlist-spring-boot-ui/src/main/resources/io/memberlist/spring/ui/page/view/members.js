@@ -49,7 +49,6 @@ const COLUMNS = [
     by: ({ m }, state) => shardsOf(state, m.n).reduce((sum, owned) => sum + owned.count, 0), cell: ({ m }, state) => shardLines(state, m.n, SHARD_NUMBERS),
   },
   { id: 'tags', head: 'Tags', network: true, kind: 'wide', by: ({ m }) => text(m), cell: tags },
-  { id: 'problems', head: 'Problems', network: false, kind: 'wide problems', by: (row) => -row.notes.length, cell: ({ notes }) => notes.map((note) => html`<p>${safe(note)}</p>`) },
 ];
 
 /**
@@ -102,10 +101,13 @@ function head(ui, column) {
     <button type="button" @click=${() => ui.sortBy(column.id)}>${column.head}${sorted ? (ui.sort.down ? ' ▼' : ' ▲') : ''}</button></th>`;
 }
 
+/** Renders a member's row. Its problems are sentences, so they get the whole width of a further row. */
 function line(row, shown, state, ui) {
   const selected = ui.selected === row.n;
   return html`<tr role="row" class=${selected ? 'selected' : ''}>${shown.map((column) => html`
       <td role="cell" class=${column.kind ?? nothing} data-label=${column.label ?? nothing}>${column.cell(row, state, ui)}</td>`)}</tr>
+    ${row.notes.length && !showsNetwork(state, ui) ? html`<tr role="row" class="problems"><td role="cell" class="wide" colspan=${shown.length}>
+      ${row.notes.map((note) => html`<p>${safe(note)}</p>`)}</td></tr>` : nothing}
     ${selected && ui.detailAt === 'table' ? html`<tr role="row"><td role="cell" class="wide" colspan=${shown.length}>${detail(state, ui)}</td></tr>` : nothing}`;
 }
 

@@ -11,6 +11,7 @@ const DIGIT_WIDTH = 7;
 
 /** Returns the one set of shards that the picture shows: the selected one, or else the first. */
 function shown(state, ui) {
+  if (state.status === 'STOPPED') return undefined; // A stopped node knows no owners.
   return state.shards?.find((table) => table.name === ui.shards) ?? state.shards?.[0];
 }
 

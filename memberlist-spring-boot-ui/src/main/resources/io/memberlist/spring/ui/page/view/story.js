@@ -4,6 +4,9 @@ import { icon, safe } from '../icons.js';
 import { now } from '../stream.js';
 import { KIND_NAMES, clock, entry, incident as inALine, kinds, step } from '../words.js';
 
+/** A reader within this many pixels of the end follows new steps. */
+const SLACK = 40;
+
 /** Returns the selected incident, or else an ongoing one, or else the latest. */
 export function shownStory(state, ui) {
   return state.stories.find((s) => s.id === ui.story) ?? state.stories.find((s) => s.open) ?? state.stories[0];
@@ -21,11 +24,25 @@ function asText(story, t) {
 }
 
 function steps(story) {
-  return html`<ol class="steps">${story.steps.map((s) => {
+  return html`<div class="course" tabindex="0" role="group" aria-label="Steps of the incident"><ol class="steps">${story.steps.map((s) => {
     const [tone, sentence, reason] = step(s, several(story));
     return html`<li class="tone-${tone}"><time>${clock(s.t, true)}</time> <b>${safe(sentence)}</b>
       ${reason ? html`<div class="soft">${safe(reason)}</div>` : nothing}</li>`;
-  })}</ol>`;
+  })}</ol></div>`;
+}
+
+/**
+ * Returns a function that scrolls to the incident's latest step after drawing, unless the reader has scrolled away
+ * from it. Another incident starts at its latest step.
+ */
+export function followSteps() {
+  const before = document.querySelector('.course');
+  const text = before?.textContent;
+  const following = before && before.scrollHeight - before.scrollTop - before.clientHeight < SLACK;
+  return () => {
+    const course = document.querySelector('.course');
+    if (course && (course !== before || (following && course.textContent !== text))) course.scrollTop = course.scrollHeight;
+  };
 }
 
 function incident(state, ui) {
@@ -39,7 +56,7 @@ function incident(state, ui) {
         ${repeat(state.stories, (s) => s.id, (s) => html`<option value=${s.id} .selected=${s === story}>${inALine(s, t, state.replaced)}</option>`)}</select>
       <button type="button" id="replay-start" @click=${() => ui.startReplay(story)}>Replay</button>
       <button type="button" @click=${() => ui.copy(asText(story, t))}>Copy</button></div>
-    ${steps(story)}`;
+    ${repeat([story], (s) => s.id, steps)}`;
 }
 
 function line(e) {
