@@ -253,7 +253,8 @@ class ProblemsTest {
 
     browser.screen(1440, 900, Browser.STILL);
     assertThat(browser.script(BELOW_THE_SCREEN)).isEqualTo(List.of());
-    assertThat(browser.all("td:first-child").stream().map(cell -> cell.getText().split(" ")[0]))
+    assertThat(browser.all("tr:not(.problems) > td:first-child"))
+        .map(cell -> cell.getText().split(" ")[0])
         .containsOnlyOnce(A, B, C);
     assertThat(browser.row(B)).contains("Has problems", "nightly-digest", "send-reminders");
     assertThat(browser.row(C)).contains("Behind", "499 events behind");
