@@ -13,7 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Polls other members for their member tables after this node has left. Nobody gossips to such a
  * node, but its application may go on sending while it finishes its work, and a member that joins
- * meanwhile must get those messages. They are replayed to it once it has been discovered.
+ * meanwhile must get those messages. They are replayed to it once it has been discovered. A node
+ * that has missed gossip during an absence polls too.
  */
 final class MemberPolling {
   private static final long INTERVAL_NANOS = MILLISECONDS.toNanos(500);
@@ -41,9 +42,12 @@ final class MemberPolling {
   private final ChannelSession session;
   private final ChannelHost host;
   private final AtomicBoolean polling = new AtomicBoolean();
+  private final AtomicBoolean catchingUp = new AtomicBoolean();
   private final AtomicInteger turn = new AtomicInteger();
   private volatile boolean left;
   private volatile long restAt;
+  private volatile long absentAt;
+  private volatile long caughtUpAt = Link.NEVER;
   private volatile boolean mayRest = true;
 
   /** Whether a message has been broadcast since the node left. */
@@ -108,9 +112,31 @@ final class MemberPolling {
     }
   }
 
+  /** Fetches a table after an absence. Asks a further member each second until one has answered. */
+  void catchUp(long noticedAt) {
+    absentAt = noticedAt;
+    if (catchingUp.compareAndSet(false, true)) {
+      pollUntilCaughtUp();
+    }
+  }
+
+  private void pollUntilCaughtUp() {
+    long now = host.uptime();
+    var member = caughtUpAt >= absentAt ? Optional.<Node>empty() : nextMember();
+    catchingUp.set(member.isPresent());
+    member.ifPresent(asked -> {
+      host.scheduleAt(now + 2 * INTERVAL_NANOS, this::pollUntilCaughtUp);
+      var unused = poll(asked).thenAccept(current -> caughtUpAt = current ? now : caughtUpAt);
+    });
+  }
+
   /** Picks the next alive member round-robin, so that an unresponsive one cannot fail all polls. */
   private Optional<Node> nextMember() {
-    var alive = host.allNodes().stream().filter(node -> node.state() == NodeState.ALIVE).toList();
+    var alive =
+        host.allNodes().stream()
+            .filter(node -> node.state() == NodeState.ALIVE)
+            .filter(node -> !node.name().equals(host.localName()))
+            .toList();
     if (alive.isEmpty()) {
       return Optional.empty();
     }

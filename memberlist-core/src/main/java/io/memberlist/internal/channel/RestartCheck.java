@@ -149,14 +149,22 @@ final class RestartCheck {
     var host = session.host;
     var members =
         check.member == null ? host.allNodes() : host.node(check.member).stream().toList();
+    boolean anyTagged = false;
     for (var member : members) {
       var name = member.name();
       if (isListed(member)
-          && mayRestartUnseen(member)
           && !name.equals(host.localName())
           && (session.hasLinkFrom(name, handlerQueue.name, 0) || handlerQueue.maySend(member))) {
-        session.sender().askForSession(name);
+        if (mayRestartUnseen(member)) {
+          session.sender().askForSession(name);
+        } else {
+          anyTagged = true;
+        }
       }
+    }
+    if (anyTagged && check.member == null) {
+      // The gossip with a new tag may have died out meanwhile.
+      session.memberPolling.catchUp(checkedAt);
     }
   }
 

@@ -62,6 +62,9 @@ final class Transmitter {
    */
   private static final long MAX_HELD_NANOS = TimeUnit.SECONDS.toNanos(50);
 
+  /** The longest retransmission time-out of a stopping node, whose shutdown waits only briefly. */
+  private static final long MAX_WAIT_IF_STOPPING_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
   /** What the transmitter needs from the sender, under whose lock it runs. */
   interface Context {
     /** Runs an action once the lock has been released. */
@@ -133,7 +136,7 @@ final class Transmitter {
 
   /**
    * Notes whether this node is stopping. It then holds no new packet back, and repeats each earlier
-   * one at once. It repeats no faster after that, since under a CPU quota that would slow it down.
+   * one at once. Later repetitions stay rate-limited, since they would use up a CPU quota.
    */
   void setStopping(boolean stopping, long now) {
     stoppingSince = stopping ? now : Link.NEVER;
@@ -243,8 +246,9 @@ final class Transmitter {
         : !silent && sendWindow.segments.size() < MIN_PACKETS_PER_LINK && sendWindow.unsent < end;
   }
 
-  private static long dueAt(Peer peer, Segment segment, long now) {
+  private long dueAt(Peer peer, Segment segment, long now) {
     long wait = peer.route.retransmitAfter(segment.repetitions, segment.jitter, now);
+    wait = isStopping() ? Math.min(wait, MAX_WAIT_IF_STOPPING_NANOS) : wait;
     // Cap the wait while this node needs a quick answer from the peer. The peer's start time is
     // computed from the uptime in its answer, and is imprecise if the round trip was long. With an
     // imprecise start time, the peer might get messages that were sent before it started.

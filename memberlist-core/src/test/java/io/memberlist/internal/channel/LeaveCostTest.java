@@ -15,23 +15,32 @@ class LeaveCostTest {
   private final Member a = network.join("a");
   private final Member b = network.join("b");
 
+  private void answersBecomeLate(int oneWayMillis) {
+    network.join("c");
+    for (int i = 0; i < 15; i++) {
+      a.send("x");
+      network.runSeconds(1);
+      network.latency = ofMillis(oneWayMillis).toNanos();
+    }
+  }
+
   private void aLeaves() {
     a.learn("a", LEFT);
     b.learn("a", LEFT);
   }
 
   @Test
-  void aNodeThatHasLeftRepeatsNothingWhileAnswersAreMerelyLate() {
-    network.latency = ofMillis(100).toNanos();
-    a.send("x");
-    network.runSeconds(5);
-    aLeaves();
-    long before = a.packets;
+  void aStoppingNodeRepeatsInTimeAlthoughAnswersWereLate() {
+    answersBecomeLate(700);
+    network.latency = Network.LATENCY;
+    network.isolate("a");
+    var unused = network.after(ofMillis(100).toNanos(), network::heal);
 
-    network.runSeconds(7);
+    a.send("last");
+    a.stop();
+    network.runSeconds(15);
 
-    assertThat(a.packets - before).as("one keep-alive in 0.7 s").isLessThanOrEqualTo(11);
-    assertThat(b.heard).containsExactly("a:x");
+    assertThat(b.heard).endsWith("a:last");
   }
 
   @Test

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.Tags;
 import io.memberlist.internal.table.NodeInfo;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -239,6 +240,23 @@ class RestartCheckTest {
     network.runSeconds(5);
 
     assertThat(b.packets).isZero();
+    assertThat(b.polled).as("the table that would show a new tag").containsExactly("a");
+  }
+
+  @Test
+  void aTableIsFetchedAfterAnAbsenceUntilAMemberAnswers() {
+    b.learn("a", LEFT);
+    b.learn("a", ALIVE, life("1"));
+    b.onPoll =
+        member ->
+            b.polled.size() < 3
+                ? new CompletableFuture<>()
+                : CompletableFuture.completedFuture(null);
+
+    resume();
+    network.runSeconds(10);
+
+    assertThat(b.polled).hasSize(3);
   }
 
   @Test
