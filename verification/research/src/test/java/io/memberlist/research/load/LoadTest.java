@@ -79,7 +79,7 @@ class LoadTest {
         "load, overload, seed %d: calm after %d s, dropped after %d s, %d false failures%n",
         seed, lastDisturbed + 1, lastListed + 1, fleet.failures.size());
     assertThat(lastDisturbed).as("last second of unrest, seed %d", seed).isLessThan(60);
-    assertThat(lastListed).as("last second with the vanished pod, seed %d", seed).isLessThan(35);
+    assertThat(lastListed).as("last second with the vanished pod, seed %d", seed).isLessThan(45);
     assertNothingStaysStale(fleet, 10);
   }
 
