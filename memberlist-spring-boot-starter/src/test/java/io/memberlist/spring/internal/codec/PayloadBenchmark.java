@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -52,24 +53,24 @@ class PayloadBenchmark {
         .toList();
   }
 
-  private record Case(Runnable write, int size) {
+  private record Case(Callable<?> write, int size) {
     static Case of(Application application, Object value, int size) {
       var writer = application.writer(value.getClass());
       return new Case(() -> writer.write(value, Integer.MAX_VALUE), size);
     }
 
-    double nanos() {
+    double nanos() throws Exception {
       var threads = ManagementFactory.getThreadMXBean();
       long start = threads.getCurrentThreadCpuTime();
       for (int i = 0; i < CALLS / size; i++) {
-        write.run();
+        var unused = write.call();
       }
       return threads.getCurrentThreadCpuTime() - start;
     }
   }
 
   @Test
-  void aPlainRecordIsOnlyWrittenAndASetCostsNoMoreThanItsSize() {
+  void aPlainRecordIsOnlyWrittenAndASetCostsNoMoreThanItsSize() throws Exception {
     var lines = IntStream.range(0, LINES).mapToObj(i -> new Line(i, TEXT)).toList();
     var mapper = new JsonMapper();
     var jackson = new Case(() -> mapper.writeValueAsBytes(new Lines(lines)), 1);
