@@ -110,9 +110,14 @@ class BeansTest {
     }
   }
 
-  /** Spring Boot 3.5 needs one more bean, which hands the health checks to its adapter. */
+  /**
+   * Spring Boot 3.5 needs one more bean, which hands the health checks to its adapter. Its tests
+   * also have Jackson 2 beside Jackson 3.
+   */
   private static boolean isCounted(String name) {
-    return name.startsWith("memberlist") && !name.equals("memberlistHealthChecks");
+    return name.startsWith("memberlist")
+        && !name.equals("memberlistHealthChecks")
+        && !name.equals("memberlistJackson2Mappers");
   }
 
   @Test
