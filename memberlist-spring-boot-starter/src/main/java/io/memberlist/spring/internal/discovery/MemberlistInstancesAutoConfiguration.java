@@ -123,6 +123,10 @@ public final class MemberlistInstancesAutoConfiguration {
   /** Configures load balancing without a cache, because the members are always current. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(ServiceInstanceListSupplier.class)
-  @LoadBalancerClients(defaultConfiguration = MemberlistLoadBalancerClientConfiguration.class)
+  @LoadBalancerClients(
+      defaultConfiguration = {
+        MemberlistLoadBalancerClientConfiguration.class,
+        LoadBalancerConfigurationOrder.class
+      })
   static class LoadBalancer {}
 }

@@ -17,7 +17,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
-import org.springframework.context.annotation.Fallback;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
@@ -41,12 +40,7 @@ public class MemberlistLoadBalancerClientConfiguration {
     return new RecentFailures(properties.getAvoidAfterFailure());
   }
 
-  /**
-   * Creates the supplier as a fallback. Spring Cloud reads default configurations in no defined
-   * order, so the condition can miss the application's own supplier.
-   */
   @Bean
-  @Fallback
   @ConditionalOnMissingBean(ServiceInstanceListSupplier.class)
   @Conditional(KnownConfiguration.class)
   ServiceInstanceListSupplier memberlistServiceInstanceListSupplier(
