@@ -75,7 +75,9 @@ final class InstanceLauncher {
           context.addBeanFactoryPostProcessor(putFirst);
           context.addBeanFactoryPostProcessor(this::shareDatabases);
           context.getBeanFactory().registerSingleton("memberlistTestCluster", cluster);
+          separateJCache(context);
         };
+    var callersLoader = Thread.currentThread().getContextClassLoader();
     try {
       var loader = (SmartContextLoader) configuration.getContextLoader();
       return (ConfigurableApplicationContext)
@@ -83,6 +85,21 @@ final class InstanceLauncher {
     } catch (Exception e) {
       var cause = e instanceof ContextLoadException ? e.getCause() : e;
       throw new IllegalStateException(name + " did not start: " + cause, cause);
+    } finally {
+      Thread.currentThread().setContextClassLoader(callersLoader);
+    }
+  }
+
+  /**
+   * Gives the starting instance its own JCache providers, of which there is one set for each
+   * context class loader. With the first instance's, it would share that one's entries, and close
+   * its caches when it stops. The new loader defines no class, and the beans keep the old one.
+   */
+  private static void separateJCache(ConfigurableApplicationContext context) {
+    var loader = context.getClassLoader();
+    if (loader != null && ClassUtils.isPresent("javax.cache.Cache", loader)) {
+      context.setClassLoader(loader);
+      Thread.currentThread().setContextClassLoader(new ClassLoader(loader) {});
     }
   }
 
