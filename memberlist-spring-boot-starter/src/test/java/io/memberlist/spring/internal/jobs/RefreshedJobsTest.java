@@ -122,6 +122,12 @@ class RefreshedJobsTest {
 
       context.getBean(RefreshScope.class).refreshAll();
       rows.clear();
+      // Spring does not wait for a call that has begun, so let the scheduler's thread finish it.
+      var passed = context.getBean(Seconds.class).passed;
+      int before = passed.get();
+      await().until(() -> passed.get() > before);
+      assertThat(rows).hasSizeLessThanOrEqualTo(1);
+      rows.clear();
       context.getBean(Export.class); // creates the new bean
 
       await().until(() -> rows.size() >= 3);
