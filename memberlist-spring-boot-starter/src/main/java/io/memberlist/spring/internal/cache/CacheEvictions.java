@@ -223,11 +223,13 @@ public final class CacheEvictions
     }
     managers.get().forEach(caches::add);
     for (var name : sharedStoreManagers) {
-      caches.addSharedStore(managerNamed(name, beans));
+      if (!SecondLevel.isFactory(beans, name)) {
+        caches.addSharedStore(managerNamed(name, beans));
+      }
     }
     if (beans instanceof ConfigurableListableBeanFactory all) {
       // This call waits if Hibernate is starting in the background. Its regions are needed below.
-      UnsharedCaches.logSecondLevel(caches, all);
+      UnsharedCaches.logSecondLevel(caches, sharedStoreManagers, all);
     }
     var aspects = beans.getBeanProvider(AbstractCacheInvoker.class).stream().toList();
     if (aspects.isEmpty() && !managers.get().iterator().hasNext() && !caches.hasRegions()) {

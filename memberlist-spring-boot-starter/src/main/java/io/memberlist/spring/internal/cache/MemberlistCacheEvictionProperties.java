@@ -30,7 +30,7 @@ public class MemberlistCacheEvictionProperties implements CheckedProperties {
   /**
    * Bean names of cache managers whose store is shared by all instances. Evictions received from
    * other instances are not applied to their caches. Redis, Hazelcast and Couchbase are recognised
-   * automatically.
+   * automatically. For Hibernate's cache of an unknown kind, name its EntityManagerFactory.
    */
   private Set<String> sharedStoreManagers = new LinkedHashSet<>();
 

@@ -6,7 +6,6 @@ import io.memberlist.spring.internal.cache.shared.SharedCaches;
 import io.memberlist.spring.internal.cache.stores.CacheManagers;
 import io.memberlist.spring.internal.cache.stores.Stores;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -71,8 +70,13 @@ public final class UnsharedCaches {
         .toList();
   }
 
-  /** Logs each second-level cache that is not shared, or throws if the settings say it is. */
-  static void logSecondLevel(SharedCaches caches, ConfigurableListableBeanFactory beans) {
+  /**
+   * Logs each second-level cache that is not shared, or throws if the settings say it is.
+   *
+   * @param sharedStores the names of the beans whose store is declared to be shared
+   */
+  static void logSecondLevel(
+      SharedCaches caches, List<String> sharedStores, ConfigurableListableBeanFactory beans) {
     for (var unit : SecondLevel.unshared(beans, caches.excluded())) {
       if (unit.local()) {
         var text =
@@ -87,16 +91,18 @@ public final class UnsharedCaches {
         }
         var remedy = "To share it, add one of its regions to memberlist.cache-eviction.caches.";
         log.warn(text.formatted(unit.bean(), remedy, unit.regions()));
-      } else {
+      } else if (!sharedStores.contains(unit.bean())) {
         var text =
-            "Hibernate's second-level cache of '{}' is left out of cache eviction, because it is"
-                + " neither Ehcache nor Caffeine behind JCache. It stays fresh only if all"
-                + " instances use one store. Its regions: {}";
-        if (Collections.disjoint(unit.regions(), caches.known())) {
-          log.info(text, unit.bean(), unit.regions());
-        } else {
-          log.warn(text, unit.bean(), unit.regions());
+            ("Hibernate's second-level cache of '%1$s' is left out of cache eviction, because it is"
+                    + " neither Ehcache nor Caffeine behind JCache. If it is local, it goes stale, so"
+                    + " use one of those. If all instances use one store, name '%1$s' in"
+                    + " memberlist.cache-eviction.shared-store-managers. To leave it out, name its"
+                    + " regions in memberlist.cache-eviction.exclude: %2$s")
+                .formatted(unit.bean(), unit.regions());
+        if (unit.regions().stream().anyMatch(caches::selects)) {
+          throw new IllegalStateException(text);
         }
+        log.info(text);
       }
     }
   }

@@ -4,6 +4,7 @@ import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.spring.internal.cache.shared.CacheNames;
 import io.memberlist.spring.internal.cache.shared.SharedCaches;
 import io.memberlist.spring.internal.cache.stores.JCaches;
+import io.memberlist.spring.internal.cache.stores.Stores;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceException;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import org.hibernate.cfg.Environment;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.NativeDetector;
@@ -56,8 +58,8 @@ public final class SecondLevel {
   }
 
   /**
-   * Returns the unshared second-level caches, without excluded regions. Blocks while Hibernate
-   * starts in the background.
+   * Returns the unshared second-level caches, without excluded regions and known shared stores.
+   * Blocks while Hibernate starts in the background.
    */
   public static List<Unshared> unshared(
       ConfigurableListableBeanFactory beans, CacheNames excluded) {
@@ -74,10 +76,19 @@ public final class SecondLevel {
     return PRESENT ? Hibernate.regions(beans) : Set.of();
   }
 
+  /** Returns whether the bean of that name is an {@code EntityManagerFactory}. */
+  public static boolean isFactory(BeanFactory beans, String name) {
+    return PRESENT
+        && beans.containsBean(name)
+        && beans.isTypeMatch(name, EntityManagerFactory.class);
+  }
+
   /** Loaded only if Hibernate is present. */
   private static final class Hibernate {
 
     private static final String REGION_FACTORY = "hibernate.cache.region.factory_class";
+    private static final String MANAGER = "hibernate.javax.cache.cache_manager";
+    private static final String PROVIDER = "hibernate.javax.cache.provider";
 
     static void prepare(FactoryBean<?> bean, SharedCaches caches, Consumer<Eviction> atOnce) {
       var own = settingsOf(bean);
@@ -127,11 +138,20 @@ public final class SecondLevel {
       return null;
     }
 
-    /**
-     * Returns whether a region factory, given as an object, class or name, uses a local JCache
-     * provider.
-     */
     private static boolean isLocal(Object factory, StrategySelector selector, Map<?, ?> settings) {
+      return usesJCache(factory, selector)
+          && JCaches.isLocal(settings.get(MANAGER), settings.get(PROVIDER));
+    }
+
+    private static boolean isSharedStore(
+        RegionFactory factory, StrategySelector selector, Map<?, ?> settings) {
+      return Stores.isOfDataGrid(factory.getClass())
+          || (usesJCache(factory, selector)
+              && JCaches.isSharedStore(settings.get(MANAGER), settings.get(PROVIDER)));
+    }
+
+    /** Takes a region factory as an object, class or name. */
+    private static boolean usesJCache(Object factory, StrategySelector selector) {
       try {
         var type =
             factory instanceof RegionFactory
@@ -140,11 +160,8 @@ public final class SecondLevel {
                     ? given
                     : selector.selectStrategyImplementor(RegionFactory.class, factory.toString());
         return selector
-                .selectStrategyImplementor(RegionFactory.class, "jcache")
-                .isAssignableFrom(type)
-            && JCaches.isLocal(
-                settings.get("hibernate.javax.cache.cache_manager"),
-                settings.get("hibernate.javax.cache.provider"));
+            .selectStrategyImplementor(RegionFactory.class, "jcache")
+            .isAssignableFrom(type);
       } catch (StrategySelectionException _) {
         return false;
       }
@@ -158,8 +175,11 @@ public final class SecondLevel {
             var regionFactory = factory.getCache().getRegionFactory();
             if (!(regionFactory instanceof SharedRegionFactory ours)) {
               var selector = factory.getServiceRegistry().requireService(StrategySelector.class);
-              boolean local = isLocal(regionFactory, selector, factory.getProperties());
-              unshared.add(new Unshared(name, regions, local));
+              var settings = factory.getProperties();
+              if (!isSharedStore(regionFactory, selector, settings)) {
+                unshared.add(
+                    new Unshared(name, regions, isLocal(regionFactory, selector, settings)));
+              }
             } else if (!ours.isShared()) {
               unshared.add(new Unshared(name, regions, true));
             }

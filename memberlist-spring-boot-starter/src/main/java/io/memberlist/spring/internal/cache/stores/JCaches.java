@@ -39,6 +39,20 @@ public final class JCaches {
         .allMatch(provider -> Stores.isAny(LOCAL, provider));
   }
 
+  /** Like {@link #isLocal}, for a provider whose caches all instances share. */
+  public static boolean isSharedStore(@Nullable Object manager, @Nullable Object providerName) {
+    if (manager != null) {
+      return manager instanceof CacheManager given
+          && Stores.isOfDataGrid(given.getCachingProvider().getClass());
+    }
+    if (providerName != null) {
+      return Stores.present(providerName.toString().strip()).stream()
+          .anyMatch(Stores::isOfDataGrid);
+    }
+    return StreamSupport.stream(Caching.getCachingProviders().spliterator(), false)
+        .allMatch(provider -> Stores.isOfDataGrid(provider.getClass()));
+  }
+
   static boolean isShared(@Nullable Object store) {
     return Stores.isAny(SHARED, store);
   }

@@ -92,6 +92,14 @@ public final class Stores {
             && JCaches.isShared(cache.getNativeCache()));
   }
 
+  /** Returns whether a class belongs to Hazelcast or Redisson, or extends one that does. */
+  public static boolean isOfDataGrid(@Nullable Class<?> type) {
+    return type != null
+        && (type.getName().startsWith("com.hazelcast.")
+            || type.getName().startsWith("org.redisson.")
+            || isOfDataGrid(type.getSuperclass()));
+  }
+
   public static boolean createsLocalCaches(CacheManager manager) {
     return isAny(LOCAL_MANAGERS, manager);
   }
