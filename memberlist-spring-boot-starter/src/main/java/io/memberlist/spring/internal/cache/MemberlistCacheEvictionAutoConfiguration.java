@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.cache;
 
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.internal.config.PropertyBinder;
 import io.memberlist.spring.internal.config.checks.InvalidMemberlistPropertyException;
 import io.memberlist.spring.internal.config.checks.PropertyViolations;
 import io.memberlist.spring.internal.config.conditions.ConditionalOnNotInherited;
@@ -14,6 +15,7 @@ import java.util.LinkedHashSet;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -38,19 +40,38 @@ import org.springframework.core.env.Environment;
 @Lazy(false) // The constructor may have to fail the start.
 public final class MemberlistCacheEvictionAutoConfiguration {
 
-  MemberlistCacheEvictionAutoConfiguration(Environment environment) {
-    refuseListWithoutSwitch(environment);
+  MemberlistCacheEvictionAutoConfiguration(
+      ConfigurableListableBeanFactory beans, Environment environment) {
+    var binder = PropertyBinder.of(beans, environment);
+    refuseUnseenSwitch(binder, environment);
+    refuseListWithoutSwitch(binder);
   }
 
-  private static void refuseListWithoutSwitch(Environment environment) {
-    var binder = Binder.get(environment);
+  /** Spring evaluates conditions before it reads the files of a placeholder configurer. */
+  private static void refuseUnseenSwitch(Binder binder, Environment environment) {
+    if (switchIn(binder).equalsIgnoreCase("true")
+        && !switchIn(Binder.get(environment)).equalsIgnoreCase("true")) {
+      throw new InvalidMemberlistPropertyException(
+          new PropertyViolations("memberlist.cache-eviction.")
+              .refuse(
+                  "enabled",
+                  true,
+                  "has no effect in the file of a PropertySourcesPlaceholderConfigurer, so caches"
+                      + " would go stale. Load that file with spring.config.import")
+              .all());
+    }
+  }
+
+  private static String switchIn(Binder binder) {
+    return binder
+        .bind("memberlist.cache-eviction.enabled", String.class)
+        .orElseGet(() -> "")
+        .strip();
+  }
+
+  private static void refuseListWithoutSwitch(Binder binder) {
     var caches = binder.bind("memberlist.cache-eviction.caches", Bindable.listOf(String.class));
-    if (caches.isBound()
-        && !caches.get().isEmpty()
-        && binder
-            .bind("memberlist.cache-eviction.enabled", String.class)
-            .orElseGet(() -> "")
-            .isBlank()) {
+    if (caches.isBound() && !caches.get().isEmpty() && switchIn(binder).isEmpty()) {
       throw new InvalidMemberlistPropertyException(
           new PropertyViolations("memberlist.cache-eviction.")
               .refuse(
@@ -76,11 +97,12 @@ public final class MemberlistCacheEvictionAutoConfiguration {
     @Bean
     @ConditionalOnNotInherited
     static CacheEvictions memberlistCacheEvictions(
+        ConfigurableListableBeanFactory beans,
         Environment environment,
         ObjectProvider<ClusterEventPublisher> publishers,
         ObjectProvider<CacheManager> managers) {
       var properties =
-          Binder.get(environment)
+          PropertyBinder.of(beans, environment)
               .bindOrCreate(
                   "memberlist.cache-eviction",
                   Bindable.of(MemberlistCacheEvictionProperties.class));

@@ -5,6 +5,7 @@ import io.memberlist.spring.internal.cache.shared.CacheNames;
 import io.memberlist.spring.internal.cache.shared.SharedCaches;
 import io.memberlist.spring.internal.cache.stores.CacheManagers;
 import io.memberlist.spring.internal.cache.stores.Stores;
+import io.memberlist.spring.internal.config.PropertyBinder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -12,7 +13,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -57,7 +57,7 @@ public final class UnsharedCaches {
     var name = ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME;
     return new CacheNames(
         beans.getSingleton(name) instanceof Environment environment
-            ? Binder.get(environment)
+            ? PropertyBinder.of(beans, environment)
                 .bind(CacheNames.EXCLUDE, Bindable.listOf(String.class))
                 .orElseGet(List::of)
             : List.of());

@@ -7,6 +7,7 @@ import io.memberlist.cluster.Ownership;
 import io.memberlist.cluster.OwnershipChange;
 import io.memberlist.cluster.internal.ownership.DefaultOwnership;
 import io.memberlist.spring.cluster.OwnershipChangedEvent;
+import io.memberlist.spring.internal.config.PropertyBinder;
 import io.memberlist.spring.internal.instances.ApplicationInstances;
 import io.memberlist.spring.internal.instances.SoleInstance;
 import io.memberlist.spring.internal.node.access.FeatureNode;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.util.ClassUtils;
@@ -47,7 +47,7 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
 
   NodeOwnership(FeatureNode features, InstanceState state, ConfigurableApplicationContext context) {
     var properties =
-        Binder.get(context.getEnvironment())
+        PropertyBinder.of(context.getBeanFactory(), context.getEnvironment())
             .bindOrCreate("memberlist.ownership", MemberlistOwnershipProperties.class);
     properties.check();
     node = features.node();

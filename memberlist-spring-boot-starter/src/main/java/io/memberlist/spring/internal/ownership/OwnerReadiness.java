@@ -6,6 +6,7 @@ import io.memberlist.cluster.ManagedOwnership;
 import io.memberlist.cluster.internal.NodeExecutor;
 import io.memberlist.spring.event.MemberlistFailedEvent;
 import io.memberlist.spring.internal.beans.OwnListener;
+import io.memberlist.spring.internal.config.PropertyBinder;
 import io.memberlist.spring.internal.config.checks.Durations;
 import io.memberlist.spring.internal.node.join.JoinBoard.Finding;
 import io.memberlist.spring.internal.node.tags.InstanceState;
@@ -13,9 +14,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.SmartApplicationListener;
 
@@ -65,7 +66,7 @@ final class OwnerReadiness implements SmartApplicationListener, OwnListener, Nod
       InstanceState state,
       boolean hasSeeds,
       boolean alone,
-      ApplicationContext context) {
+      ConfigurableApplicationContext context) {
     this.node = node;
     this.ownership = ownership;
     this.state = state;
@@ -73,7 +74,7 @@ final class OwnerReadiness implements SmartApplicationListener, OwnListener, Nod
     this.context = context;
     early = alone;
     joinWait =
-        Binder.get(context.getEnvironment())
+        PropertyBinder.of(context.getBeanFactory(), context.getEnvironment())
             .bind(JOIN_WAIT, Duration.class)
             .orElseGet(() -> Duration.ofMinutes(1));
     timers = NodeExecutor.open(node, "memberlist.ownership.readiness");
