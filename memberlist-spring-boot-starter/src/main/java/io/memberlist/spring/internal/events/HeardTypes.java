@@ -37,6 +37,7 @@ import org.springframework.util.ClassUtils;
 public final class HeardTypes {
 
   private final Set<Class<?>> types = new LinkedHashSet<>();
+  private final Set<Class<?>> listeners = new LinkedHashSet<>();
   private final Map<AbstractApplicationContext, Integer> listenerCounts = new HashMap<>();
   private final Map<String, List<ResolvableType>> transactional = new TreeMap<>();
   private final Map<Class<?>, Boolean> marksListener = new HashMap<>();
@@ -55,7 +56,7 @@ public final class HeardTypes {
         List.copyOf(context.getApplicationListeners()).stream()
             .map(Object::getClass)
             .filter(type -> !isOfSpring(type) && type != LocalOnlyWarning.class)
-            .forEach(type -> hearAs(ResolvableType.forClass(type)));
+            .forEach(type -> hearAs(type, ResolvableType.forClass(type)));
       }
       var all = each instanceof ConfigurableApplicationContext c ? c.getBeanFactory() : each;
       if (all instanceof ConfigurableListableBeanFactory known) {
@@ -67,6 +68,11 @@ public final class HeardTypes {
   /** Returns the cluster event types that listeners declare, directly or by a sealed supertype. */
   public Set<Class<?>> types() {
     return types;
+  }
+
+  /** Returns the classes of the listeners that declare one of the {@link #types}. */
+  Set<Class<?>> listeners() {
+    return listeners;
   }
 
   /**
@@ -104,6 +110,7 @@ public final class HeardTypes {
     }
     if (ApplicationListener.class.isAssignableFrom(type)) {
       hearAs(
+          type,
           type.isSynthetic() && beans.containsBeanDefinition(name)
               ? beans.getMergedBeanDefinition(name).getResolvableType() // lambdas lose generics
               : ResolvableType.forClass(type));
@@ -142,8 +149,8 @@ public final class HeardTypes {
         || AnnotatedElementUtils.isAnnotated(annotation, EventListener.class);
   }
 
-  private void hearAs(ResolvableType listener) {
-    hear(listener.as(ApplicationListener.class).getGeneric());
+  private void hearAs(Class<?> type, ResolvableType listener) {
+    hear(type, listener.as(ApplicationListener.class).getGeneric());
   }
 
   private void look(Class<?> type, Method method, EventListener listener) {
@@ -151,7 +158,7 @@ public final class HeardTypes {
         listener.classes().length == 0 && method.getParameterCount() == 1
             ? List.of(ResolvableType.forMethodParameter(method, 0, type))
             : Stream.of(listener.classes()).map(ResolvableType::forClass).toList();
-    events.forEach(this::hear);
+    events.forEach(event -> hear(type, event));
     // defaultExecution is false for a @TransactionalEventListener without fallbackExecution.
     if (!listener.defaultExecution()) {
       var name = ClassUtils.getUserClass(type).getSimpleName() + "." + method.getName();
@@ -159,18 +166,19 @@ public final class HeardTypes {
     }
   }
 
-  private void hear(ResolvableType event) {
+  private void hear(Class<?> listener, ResolvableType event) {
     var type = event.toClass();
     if (type == ReceivedClusterEvent.class || type == PayloadApplicationEvent.class) {
-      hear(event.getGeneric());
+      hear(listener, event.getGeneric());
       return;
     }
     if (type.isAnnotationPresent(ClusterEvent.class)) {
       types.add(type);
+      listeners.add(ClassUtils.getUserClass(listener));
     }
     if (type.isSealed()) {
       for (var each : type.getPermittedSubclasses()) {
-        hear(ResolvableType.forClass(each));
+        hear(listener, ResolvableType.forClass(each));
       }
     } else {
       open |=

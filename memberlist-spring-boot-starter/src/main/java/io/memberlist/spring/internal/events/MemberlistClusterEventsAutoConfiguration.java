@@ -36,13 +36,16 @@ import org.springframework.util.function.SingletonSupplier;
 @ConditionalOnFeatureNode
 @ConditionalOnSwitch(value = "memberlist.cluster-events.enabled", byDefault = true)
 @EnableConfigurationProperties(MemberlistClusterEventsProperties.class)
+@Lazy(false) // The constructor may have to fail the start.
 public final class MemberlistClusterEventsAutoConfiguration {
 
   private static final String ONLY_IN_BOOT_3 = "org.springframework.boot.BootstrapRegistry";
 
   static final String TYPES = "memberlistClusterEventTypes";
 
-  MemberlistClusterEventsAutoConfiguration() {}
+  MemberlistClusterEventsAutoConfiguration(ApplicationContext context) {
+    ChildListeners.refuseIn(context);
+  }
 
   /**
    * Creates the registry of event types. Binds {@code base-packages} directly, because AOT
