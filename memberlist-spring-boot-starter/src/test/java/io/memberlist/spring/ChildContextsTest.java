@@ -11,6 +11,8 @@ import io.memberlist.cluster.Ownership;
 import io.memberlist.cluster.request.Answer;
 import io.memberlist.cluster.request.Answer.Failure;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
+import io.memberlist.spring.cluster.ClusterEvent;
+import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.cluster.RunOnCoordinator;
 import io.memberlist.spring.internal.events.MemberlistClusterEventsAutoConfiguration;
@@ -21,6 +23,8 @@ import io.memberlist.spring.request.ClusterRequest;
 import io.memberlist.spring.request.ClusterRequestHandler;
 import io.memberlist.spring.request.ClusterRequests;
 import io.memberlist.spring.request.Question;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +35,12 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -81,6 +91,13 @@ class ChildContextsTest {
 
   private ApplicationContextRunner childOf(ApplicationContext parent) {
     return any.withParent(parent);
+  }
+
+  /** The runner's own properties would land in a source that the child shares with its parent. */
+  private static ApplicationContextInitializer<ConfigurableApplicationContext> switchOff(
+      String name) {
+    var own = new MapPropertySource("child", Map.of(name, false));
+    return child -> child.getEnvironment().getPropertySources().addFirst(own);
   }
 
   /** Returns the value of the answer, or the cause of its failure. */
@@ -221,6 +238,60 @@ class ChildContextsTest {
                 }));
   }
 
+  @ClusterEvent("price-changed")
+  record PriceChanged() {}
+
+  static class Prices {
+    final AtomicInteger changes = new AtomicInteger();
+
+    @EventListener
+    void changed(PriceChanged event) {
+      changes.incrementAndGet();
+    }
+  }
+
+  static class Pages implements ApplicationListener<PayloadApplicationEvent<PriceChanged>> {
+    @Override
+    public void onApplicationEvent(PayloadApplicationEvent<PriceChanged> event) {}
+  }
+
+  static class Audit {
+    @EventListener
+    void any(Object event) {}
+  }
+
+  @Test
+  void aListenerOfClusterEventsThatOnlyAChildHasIsRefused() {
+    root.run(parent -> {
+      for (var listener : List.<Class<?>>of(Prices.class, Pages.class)) {
+        var web = childOf(parent).withBean(listener);
+
+        web.run(child ->
+            assertThat(child)
+                .getFailure()
+                .rootCause()
+                .hasMessageContainingAll(listener.getName(), "Move them to the parent"));
+        web.withInitializer(switchOff("memberlist.cluster-events.enabled"))
+            .run(child -> assertThat(child).hasNotFailed());
+      }
+    });
+  }
+
+  @Test
+  void aChildPublishesToItsParentAndMayRepeatItsListeners() {
+    root.withBean(Prices.class)
+        .run(parent ->
+            childOf(parent)
+                .withBean(Prices.class)
+                .withBean(Audit.class)
+                .run(child -> {
+                  child.getBean(ClusterEventPublisher.class).publish(new PriceChanged());
+
+                  await().until(() -> parent.getBean(Prices.class).changes.get() == 1);
+                  assertThat(child.getBean(Prices.class).changes).hasValue(0);
+                }));
+  }
+
   @EnableScheduling
   static class CoreJobs {
     @Scheduled(cron = YEARLY)
@@ -271,6 +342,24 @@ class ChildContextsTest {
             assertThat(runNow(parent, "core").exceptionType()).isNull();
           }
         });
+  }
+
+  @Test
+  void aChildThatIsSwitchedOffHasNoFeaturesAndItsParentKeepsThem() {
+    root.withBean(Core.class)
+        .withBean(CoreJobs.class)
+        .run(parent ->
+            childOf(parent)
+                .withInitializer(switchOff("memberlist.enabled"))
+                .withBean(Web.class)
+                .withBean(WebJobs.class)
+                .run(child -> {
+                  assertThat(ask(parent, new AskWeb())).isEqualTo(Failure.Cause.NO_HANDLER);
+                  assertThatThrownBy(() -> runNow(parent, "web")).hasMessageContaining("'web'");
+
+                  assertThat(ask(parent, new AskCore())).isEqualTo("core");
+                  assertThat(runNow(parent, "core").exceptionType()).isNull();
+                }));
   }
 
   @Test

@@ -15,8 +15,8 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * Matches if the features have a node: the context defines the {@link FeatureNode}, or inherits it
- * and adds no node of its own. Spring finds that bean's name at once, whereas it searches all
- * definitions for a type.
+ * and is neither switched off nor adds a node of its own. Spring finds that bean's name at once,
+ * whereas it searches all definitions for a type.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
@@ -37,6 +37,7 @@ public @interface ConditionalOnFeatureNode {
       var beans = Objects.requireNonNull(context.getBeanFactory());
       return beans.containsLocalBean(FeatureNode.BEAN_NAME)
               || (beans.containsBean(FeatureNode.BEAN_NAME)
+                  && context.getEnvironment().getProperty("memberlist.enabled", Boolean.class, true)
                   && beans.getBeanNamesForType(Memberlist.class, true, false).length == 0)
           ? ConditionOutcome.match("the starter has one node, or a primary one")
           : ConditionOutcome.noMatch(
