@@ -237,6 +237,8 @@ public final class ChannelSession {
     }
     if (node.name().equals(host.localName())) {
       memberPolling.setLeft(node.state() == NodeState.LEFT);
+    } else if (node.state() == NodeState.LEFT) {
+      memberPolling.memberLeft(node);
     }
     var currentSender = sender;
     if (currentSender != null) {

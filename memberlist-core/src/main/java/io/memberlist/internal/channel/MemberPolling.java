@@ -5,10 +5,12 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.memberlist.Node;
 import io.memberlist.NodeState;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Polls other members for their member tables after this node has left. Nobody gossips to such a
@@ -49,6 +51,7 @@ final class MemberPolling {
   private volatile long absentAt;
   private volatile long caughtUpAt = Link.NEVER;
   private volatile boolean mayRest = true;
+  private volatile @Nullable Node lastToLeave;
 
   /** Whether a message has been broadcast since the node left. */
   private volatile boolean sent;
@@ -105,10 +108,35 @@ final class MemberPolling {
   private void tick() {
     polling.set(false);
     long now = host.uptime();
-    if (left && (!mayRest || now < restAt) && polling.compareAndSet(false, true)) {
-      long interval = Math.max(INTERVAL_NANOS, host.allNodes().size() * NANOS_PER_NODE);
-      host.scheduleAt(now + interval, this::tick);
+    if (wantsNewcomers() && polling.compareAndSet(false, true)) {
+      host.scheduleAt(now + interval(), this::tick);
       nextMember().ifPresent(this::poll);
+    }
+  }
+
+  private boolean wantsNewcomers() {
+    return left && (!mayRest || host.uptime() < restAt);
+  }
+
+  private long interval() {
+    return Math.max(INTERVAL_NANOS, host.allNodes().size() * NANOS_PER_NODE);
+  }
+
+  /** Notes another member's leave. If it was the last, only it knows who has just joined. */
+  void memberLeft(Node member) {
+    if (wantsNewcomers() && aliveMembers().isEmpty()) {
+      lastToLeave = member;
+      host.scheduleAt(host.uptime(), () -> follow(member));
+    }
+  }
+
+  /** Polls a member that has left. The first failure ends that: its address may be reused. */
+  private void follow(Node member) {
+    if (member.equals(lastToLeave) && wantsNewcomers() && aliveMembers().isEmpty()) {
+      Runnable again = () -> host.scheduleAt(host.uptime() + interval(), () -> follow(member));
+      host.execute(() -> {
+        var unused = host.pullMembers(member).thenRun(again);
+      });
     }
   }
 
@@ -132,17 +160,20 @@ final class MemberPolling {
 
   /** Picks the next alive member round-robin, so that an unresponsive one cannot fail all polls. */
   private Optional<Node> nextMember() {
-    var alive =
-        host.allNodes().stream()
-            .filter(node -> node.state() == NodeState.ALIVE)
-            .filter(node -> !node.name().equals(host.localName()))
-            .toList();
+    var alive = aliveMembers();
     if (alive.isEmpty()) {
       return Optional.empty();
     }
     // Start at a hash of this node's name, so that nodes that stop together poll different members.
     int first = host.localName().hashCode();
     return Optional.of(alive.get(Math.floorMod(first + turn.getAndIncrement(), alive.size())));
+  }
+
+  private List<Node> aliveMembers() {
+    return host.allNodes().stream()
+        .filter(node -> node.state() == NodeState.ALIVE)
+        .filter(node -> !node.name().equals(host.localName()))
+        .toList();
   }
 
   /**

@@ -128,4 +128,28 @@ class MemberPollingTest {
 
     assertThat(network.now).isEqualTo(700_000_000);
   }
+
+  @Test
+  void theLastMemberToLeaveIsPolledUntilItFailsToAnswer() {
+    leaveAClusterOfThree();
+    a.learn("b", NodeState.LEFT);
+    a.learn("c", NodeState.LEFT);
+    assertThat(pollsIn(10)).isBetween(20, 21);
+    assertThat(a.polled).containsOnly("c");
+
+    a.onPoll = member -> CompletableFuture.failedFuture(new IOException("refused"));
+
+    assertThat(pollsIn(10)).as("its address may be reused").isOne();
+    a.send("late");
+    assertThat(pollsIn(10)).isZero();
+  }
+
+  @Test
+  void aMemberThatHasLeftIsNotPolledWhileAnotherIsAlive() {
+    leaveAClusterOfThree();
+    a.learn("b", NodeState.LEFT);
+
+    assertThat(pollsIn(10)).isEqualTo(20);
+    assertThat(a.polled).containsOnly("c");
+  }
 }

@@ -15,8 +15,28 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QuickRolloutTest {
 
   @ParameterizedTest(name = "seed {0}, {1} ms apart")
-  @CsvSource({"1, 3100", "2, 4200", "3, 5300", "4, 7600", "5, 20100"})
+  @CsvSource({
+    "1, 3100",
+    "2, 4200",
+    "3, 5300",
+    "4, 7600",
+    "5, 20100",
+    "6, 100",
+    "7, 700",
+    "8, 1300",
+    "9, 2400"
+  })
   void theFirstStillReachesANewcomerThatJoinedThroughTheSecond(long seed, int millisApart) {
+    rollOut(seed, millisApart, false);
+  }
+
+  @ParameterizedTest(name = "seed {0}, {1} ms apart")
+  @CsvSource({"1, 100", "2, 1300", "3, 2400", "4, 7600"})
+  void andOneThatJoinedAfterTheLeaveOfTheSecond(long seed, int millisApart) {
+    rollOut(seed, millisApart, true);
+  }
+
+  private static void rollOut(long seed, int millisApart, boolean joinsLast) {
     var sim = SimCluster.of(seed).nodes(3).improved().withoutHash().off();
     var nodes = sim.nodes().stream().map(each -> each.memberlist(each.config())).toList();
     var first = nodes.get(0);
@@ -33,6 +53,10 @@ class QuickRolloutTest {
 
     first.leave(ofSeconds(5));
     sim.run(ofMillis(millisApart));
+    if (joinsLast) {
+      second.leave(ofSeconds(5));
+      sim.run(ofMillis(700));
+    }
     newcomer.start();
     sim.node(2).join(sim.node(1));
     sim.run(ofMillis(50));
