@@ -138,11 +138,17 @@ public final class ChannelSession {
     return openHandlerQueues().stream().map(HandlerQueue::state).toList();
   }
 
-  /** Counts a self-check against the work that is due, and returns whether there is any. */
+  /**
+   * Counts a self-check against the work that is due, starts again what an error has ended, and
+   * returns whether any work is due.
+   */
   public boolean checkPulses() {
     boolean anyDue = false;
     for (var pulse : pulses()) {
       anyDue |= pulse.check();
+    }
+    for (var handlerQueue : handlerQueues.values()) {
+      anyDue |= handlerQueue.replaceLostWorker();
     }
     return anyDue;
   }

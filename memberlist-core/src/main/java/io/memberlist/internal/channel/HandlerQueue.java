@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +79,7 @@ final class HandlerQueue {
   private volatile boolean closed;
   private volatile boolean stopped;
   private volatile boolean overdue;
-  private volatile boolean ticking;
+  private volatile @Nullable Runnable restartOfTimer;
   private volatile @Nullable Thread worker;
 
   HandlerQueue(String name, ChannelHandler handler, ChannelHost host) {
@@ -86,13 +87,29 @@ final class HandlerQueue {
     this.handler = handler;
     this.host = host;
     capacity = host.backlogBytes() / 4;
-    pulse = new Pulse("The timer of channel " + name, host, () -> ticking && !closed);
+    pulse =
+        new Pulse(
+            "The timer of channel " + name,
+            host,
+            () -> restartOfTimer != null && !closed,
+            this::restartTimer);
   }
 
   /** Notes that the handler's recurring timer has run, and expects it to go on. */
-  void ticked() {
-    ticking = true;
+  void ticked(Runnable restart) {
+    restartOfTimer = restart;
     pulse.beat();
+  }
+
+  /** Does nothing while the handler is busy, because the timer's task may be waiting behind it. */
+  private void restartTimer() {
+    synchronized (this) {
+      var restart = restartOfTimer;
+      if (restart != null && !draining) {
+        addTask(restart);
+      }
+    }
+    wake();
   }
 
   /**
@@ -293,13 +310,35 @@ final class HandlerQueue {
 
   /** Starts a worker if calls are waiting for one. */
   void wake() {
+    boolean first;
     synchronized (this) {
-      if (!started || draining || calls.isEmpty()) {
+      if (!lacksWorker()) {
         return;
       }
+      first = !draining;
       draining = true;
     }
-    startWorker();
+    if (first) {
+      startWorker();
+    } else {
+      host.scheduleSelfCheck(); // An error may have lost both the worker and the check.
+    }
+  }
+
+  private synchronized boolean lacksWorker() {
+    return started && worker == null && !calls.isEmpty();
+  }
+
+  /**
+   * Asks for a worker again if calls have none, as after an {@code OutOfMemoryError} in {@link
+   * #wake}, and returns whether it did. If several workers come, only the first runs the calls.
+   */
+  boolean replaceLostWorker() {
+    boolean lacking = lacksWorker();
+    if (lacking) {
+      host.execute(this::drain);
+    }
+    return lacking;
   }
 
   private void startWorker() {
@@ -310,7 +349,14 @@ final class HandlerQueue {
   }
 
   private void drain() {
-    Guard.repeat(this::callNext, logFailure);
+    BooleanSupplier callNext = this::callNext; // Allocated first: the claim must not be lost.
+    synchronized (this) {
+      if (worker != null) {
+        return;
+      }
+      worker = Thread.currentThread();
+    }
+    Guard.repeat(callNext, logFailure);
   }
 
   private boolean callNext() {

@@ -8,8 +8,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Notices that recurring work is due but does not run, as after an {@code OutOfMemoryError} between
- * two of its steps. It counts the node's self-checks instead of time, so that a pause of the
- * process counts only once.
+ * two of its steps, and starts it again. It counts the node's self-checks instead of time, so that
+ * a pause of the process counts only once.
  */
 final class Pulse {
 
@@ -19,14 +19,20 @@ final class Pulse {
   private final String work;
   private final ChannelHost host;
   private final BooleanSupplier due;
+  private final Runnable restart;
   private final AtomicInteger missedChecks = new AtomicInteger();
   private volatile long firstMissAt;
 
-  /** Creates the pulse of some work, which is named as at the start of a sentence. */
-  Pulse(String work, ChannelHost host, BooleanSupplier due) {
+  /**
+   * Creates the pulse of some work, which is named as at the start of a sentence.
+   *
+   * @param restart must do no harm if the work is only slow
+   */
+  Pulse(String work, ChannelHost host, BooleanSupplier due, Runnable restart) {
     this.work = work;
     this.host = host;
     this.due = due;
+    this.restart = restart;
   }
 
   /** Notes that the work has run. */
@@ -45,7 +51,10 @@ final class Pulse {
     int missed = missedChecks.incrementAndGet();
     if (missed == 1) {
       firstMissAt = host.uptime();
-    } else if (missed == CHECKS_UNTIL_STALLED) {
+    } else {
+      restart.run();
+    }
+    if (missed == CHECKS_UNTIL_STALLED) {
       host.log().log(Level.WARN, text());
     }
     return true;

@@ -5,8 +5,9 @@ import io.memberlist.internal.log.LogEvent.Level;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,13 @@ import org.jspecify.annotations.Nullable;
  * and at the time that the previous round has asked for.
  */
 final class SendLoop {
+
+  private enum State {
+    IDLE,
+    /** A worker has been asked for. If several come, only the first runs the loop. */
+    STARTING,
+    RUNNING
+  }
 
   private static final long RETRY_NANOS = 100_000_000;
 
@@ -25,7 +33,7 @@ final class SendLoop {
 
   private final ChannelHost host;
   private final LongSupplier round;
-  private final AtomicBoolean running = new AtomicBoolean();
+  private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
   private volatile boolean wanted;
 
   /** Whether the latest round is under way or has failed. */
@@ -40,7 +48,9 @@ final class SendLoop {
   SendLoop(ChannelHost host, LongSupplier round) {
     this.host = host;
     this.round = round;
-    pulse = new Pulse("The loop that sends on channels", host, () -> wanted || unfinished);
+    pulse =
+        new Pulse(
+            "The loop that sends on channels", host, () -> wanted || unfinished, this::restart);
   }
 
   void submit(Runnable input) {
@@ -54,7 +64,7 @@ final class SendLoop {
    */
   void submit(Runnable input, BooleanSupplier urgent) {
     inputs.add(input);
-    if (running.get() || urgent.getAsBoolean()) {
+    if (state.get() != State.IDLE || urgent.getAsBoolean()) {
       wake();
     }
   }
@@ -63,8 +73,19 @@ final class SendLoop {
     if (!wanted) {
       wanted = true;
     }
-    if (!running.get() && running.compareAndSet(false, true)) {
+    var current = state.get();
+    if (current == State.STARTING) {
+      host.scheduleSelfCheck(); // An error may have lost both the worker and the check.
+    } else if (current == State.IDLE && state.compareAndSet(State.IDLE, State.STARTING)) {
       startWorker();
+    }
+  }
+
+  private void restart() {
+    if (state.get() == State.STARTING) {
+      host.execute(this::runWhileWanted);
+    } else {
+      wake();
     }
   }
 
@@ -76,12 +97,17 @@ final class SendLoop {
   }
 
   private void runWhileWanted() {
+    Runnable runOne = this::runOne; // Allocated first: nothing may fail while the state is RUNNING.
+    Consumer<Throwable> failed = this::failed;
+    if (!state.compareAndSet(State.STARTING, State.RUNNING)) {
+      return;
+    }
     do {
       unfinished = true;
       wanted = false;
-      Guard.run(this::runOne, this::failed);
-      running.set(false);
-    } while (wanted && running.compareAndSet(false, true));
+      Guard.run(runOne, failed);
+      state.set(State.IDLE);
+    } while (wanted && state.compareAndSet(State.IDLE, State.RUNNING));
   }
 
   private void runOne() {

@@ -69,6 +69,7 @@ public final class QuorumGuard {
   private final Majority majority;
   private final Confirmation confirmation;
 
+  private Channel.Timer timer = () -> {};
   private volatile long lastTick;
   private volatile boolean confirmed;
   private volatile boolean inMajority;
@@ -140,7 +141,7 @@ public final class QuorumGuard {
     confirmed = true;
     lastTick = channel.nanoTime();
     reportTick();
-    channel.schedule(TICK, this::tick);
+    timer = channel.schedule(TICK, this::tick);
   }
 
   /**
@@ -185,8 +186,13 @@ public final class QuorumGuard {
     update();
   }
 
+  private void restartTimer() {
+    timer.cancel();
+    tick();
+  }
+
   private void tick() {
-    channel.schedule(TICK, this::tick);
+    timer = channel.schedule(TICK, this::tick);
     update();
     long now = channel.nanoTime();
     heartbeat.forgetFormerMembers();
@@ -198,7 +204,7 @@ public final class QuorumGuard {
 
   private void reportTick() {
     if (channel instanceof Ticking watched) {
-      watched.ticked();
+      watched.ticked(this::restartTimer);
     }
   }
 
