@@ -232,6 +232,23 @@ class JdbcSeedsTest {
   }
 
   @Test
+  void aTableThatIsMissedAfterTheStartIsNamedAndUsedOnceItExists(CapturedOutput log)
+      throws SQLException {
+    var late = mock(DataSource.class);
+    when(late.getConnection())
+        .thenThrow(new SQLException("connection refused"))
+        .then(call -> database.getConnection());
+
+    Instances.named("a", late)
+        .withPropertyValues(NEVER, "memberlist.join.jdbc.expiry=1s")
+        .run(a -> {
+          await().until(() -> log.getOut().contains("If the table is missing, create it"));
+          Sql.run(database, "RUNSCRIPT FROM 'classpath:" + SeedTable.SCHEMA + "'");
+          await().until(() -> names(database).equals(List.of("a")));
+        });
+  }
+
+  @Test
   void aLazyMigrationCreatesTheTableBeforeItIsChecked(@TempDir Path folder) throws IOException {
     Files.writeString(
         Files.createDirectory(folder.resolve("META-INF")).resolve("spring.factories"),
