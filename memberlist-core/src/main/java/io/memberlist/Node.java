@@ -1,6 +1,7 @@
 package io.memberlist;
 
 import io.memberlist.internal.net.IpAddress;
+import java.io.Serializable;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * not remove the one of its join from a {@code Set<Node>}. To keep something for each member, use a
  * map by {@link #name()}.
  */
-public final class Node {
+public final class Node implements Serializable {
+  private static final long serialVersionUID = 1L;
 
   private final String name;
   private final byte[] addressBytes;
@@ -180,7 +182,8 @@ public final class Node {
    * @param delegateCurrent application protocol version spoken
    */
   public record Versions(
-      int min, int max, int current, int delegateMin, int delegateMax, int delegateCurrent) {
+      int min, int max, int current, int delegateMin, int delegateMax, int delegateCurrent)
+      implements Serializable {
     /** The value for a node that announced no versions. */
     public static final Versions NONE = new Versions(0, 0, 0, 0, 0, 0);
   }

@@ -1,6 +1,7 @@
 package io.memberlist.cluster;
 
 import io.memberlist.Node;
+import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +15,8 @@ import java.util.Set;
  * @param lost the shards that it has given up since then, by name
  */
 public record OwnershipChange(
-    List<Node> instances, Map<String, Set<Integer>> gained, Map<String, Set<Integer>> lost) {
+    List<Node> instances, Map<String, Set<Integer>> gained, Map<String, Set<Integer>> lost)
+    implements Serializable {
 
   /** Creates a change with copies of the list and the maps. */
   public OwnershipChange {

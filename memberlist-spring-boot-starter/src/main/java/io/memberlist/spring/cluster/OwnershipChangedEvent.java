@@ -20,7 +20,7 @@ import org.springframework.context.ApplicationEvent;
 public final class OwnershipChangedEvent extends ApplicationEvent {
   private static final long serialVersionUID = 1L;
 
-  private final transient OwnershipChange change;
+  @JsonIgnore private final OwnershipChange change;
 
   /** Creates an event for a change of the given ownership. */
   public OwnershipChangedEvent(Ownership source, OwnershipChange change) {

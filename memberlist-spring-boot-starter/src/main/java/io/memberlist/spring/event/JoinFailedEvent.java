@@ -15,7 +15,10 @@ public class JoinFailedEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 
   private final int attempt;
-  private final transient Map<String, String> failures;
+
+  @SuppressWarnings("serial") // The copy is serializable.
+  private final Map<String, String> failures;
+
   private final @Nullable Duration nextDelay;
 
   /**

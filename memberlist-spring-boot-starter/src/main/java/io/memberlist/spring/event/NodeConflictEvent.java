@@ -13,7 +13,7 @@ import io.memberlist.Node;
 public class NodeConflictEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
 
-  private final transient Node other;
+  private final Node other;
 
   /**
    * Creates a new event.

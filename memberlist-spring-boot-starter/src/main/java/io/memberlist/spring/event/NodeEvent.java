@@ -21,7 +21,7 @@ import java.io.ObjectOutputStream;
 public abstract class NodeEvent extends MemberlistEvent {
   private static final long serialVersionUID = 1L;
 
-  private final transient Node node;
+  private final Node node;
   private boolean local;
   private transient boolean unresolved = true;
 
@@ -40,13 +40,13 @@ public abstract class NodeEvent extends MemberlistEvent {
    * Returns the node as it was right after the change. The member list may already show a later
    * state.
    */
-  @JsonProperty // a mapper that reads only fields would skip the transient ones
+  @JsonProperty
   public Node getNode() {
     return node;
   }
 
   /** Returns whether this event is about the local node. */
-  @JsonProperty
+  @JsonProperty // a mapper that reads only fields would get it unresolved
   public synchronized boolean isLocal() {
     // Resolved lazily, because the constructor runs on a background thread even if nobody listens.
     // If a test spies on the Memberlist, a call from there could corrupt a stubbing in progress.
@@ -75,7 +75,7 @@ public abstract class NodeEvent extends MemberlistEvent {
   }
 
   private void writeObject(ObjectOutputStream out) throws IOException {
-    local = isLocal(); // resolve it now, because the node and the source are not serialized
+    local = isLocal(); // resolve it now, because the source is not serialized
     out.defaultWriteObject();
   }
 

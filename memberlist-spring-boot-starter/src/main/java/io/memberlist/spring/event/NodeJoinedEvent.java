@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public class NodeJoinedEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
 
-  private final transient @Nullable Node previousNode;
+  private final @Nullable Node previousNode;
 
   /**
    * Creates a new event.

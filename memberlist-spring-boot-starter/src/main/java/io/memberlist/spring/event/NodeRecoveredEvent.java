@@ -11,7 +11,8 @@ import java.util.List;
 public class NodeRecoveredEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
 
-  private final transient List<String> accusers;
+  @SuppressWarnings("serial") // The copy is serializable.
+  private final List<String> accusers;
 
   /**
    * Creates a new event.

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public class NodeUpdatedEvent extends NodeEvent {
   private static final long serialVersionUID = 1L;
 
-  private final transient @Nullable Node previousNode;
+  private final @Nullable Node previousNode;
 
   /**
    * Creates a new event.

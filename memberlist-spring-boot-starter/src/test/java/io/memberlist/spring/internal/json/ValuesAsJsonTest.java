@@ -34,6 +34,7 @@ import org.springframework.context.ApplicationEvent;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.util.SerializationUtils;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.config.annotation.EnableWebMvc;
@@ -206,6 +207,19 @@ class ValuesAsJsonTest {
       assertThat(json.path("local").asBoolean(true)).isTrue();
       assertThat(json.path("cause").isObject()).isFalse();
     }
+  }
+
+  static Stream<Class<?>> applicationEvents() {
+    return eventTypes().filter(ApplicationEvent.class::isAssignableFrom);
+  }
+
+  @ParameterizedTest
+  @MethodSource("applicationEvents")
+  void javasSerializationKeepsTheSameFacts(Class<?> type) {
+    var node = usual.memberlist();
+    var event = (ApplicationEvent) Events.sample(type, node, node.localNode());
+
+    assertThat(json(usual, SerializationUtils.clone(event))).isEqualTo(json(usual, event));
   }
 
   @Test
