@@ -1,5 +1,8 @@
 package io.memberlist.manual;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.memberlist.Memberlist;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
@@ -15,6 +18,10 @@ class ExampleStartBenchmark {
 
   @Test
   void cpuTimeOfTheStart(@TempDir Path folder) throws Exception {
+    // Every class of Spring would first be looked for in our folders, which no user pays for.
+    assertThat(Memberlist.class.getResource("Memberlist.class").getProtocol())
+        .as("run the phase package, so that the starter comes in jars")
+        .isEqualTo("jar");
     var example = new ExampleProcess(folder);
     var without = new long[PAIRS];
     var with = new long[PAIRS];
