@@ -114,7 +114,7 @@ final class NameCheck {
     return rejections;
   }
 
-  private static StreamFailedException notThere(Address member) {
+  static StreamFailedException notThere(Address member) {
     var reason = "no answer to this name (another node, label or key?)";
     var typed = new TransportException("could not join " + member + ": " + reason, member, null);
     return new StreamFailedException(reason, typed, true);

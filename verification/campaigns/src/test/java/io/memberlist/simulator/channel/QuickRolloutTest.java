@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.simulator.SimCluster;
 import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,6 +35,33 @@ class QuickRolloutTest {
   @CsvSource({"1, 100", "2, 1300", "3, 2400", "4, 7600"})
   void andOneThatJoinedAfterTheLeaveOfTheSecond(long seed, int millisApart) {
     rollOut(seed, millisApart, true);
+  }
+
+  @Test
+  void anotherClusterThatTakesTheAddressOfTheSecondGetsNothing() {
+    var sim = SimCluster.of(1).nodes(2).improved().withoutHash().off();
+    var first = sim.node(0).memberlist(sim.node(0).config());
+    var second = sim.node(1).memberlist(sim.node(1).config());
+    var channel = first.channel("prices", (sender, message) -> {});
+    first.start();
+    second.start();
+    sim.node(0).join(sim.node(1));
+    sim.run(ofSeconds(5));
+    first.leave(ofSeconds(5));
+    second.leave(ofSeconds(5));
+    sim.run(ofMillis(1600));
+    second.shutdown();
+
+    var stranger = sim.node(1).memberlist(sim.node(1).config().toBuilder().name("x").build());
+    var received = new ArrayList<Byte>();
+    stranger.channel("prices", (sender, message) -> received.add(message[0]));
+    stranger.start();
+    sim.run(ofSeconds(2));
+    channel.send(new byte[] {7});
+    sim.run(ofSeconds(2));
+
+    assertThat(received).isEmpty();
+    assertThat(first.node("x")).isEmpty();
   }
 
   private static void rollOut(long seed, int millisApart, boolean joinsLast) {
