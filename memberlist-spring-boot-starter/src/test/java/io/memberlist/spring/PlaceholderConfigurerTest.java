@@ -11,6 +11,7 @@ import io.memberlist.spring.internal.cache.MemberlistCacheEvictionAutoConfigurat
 import io.memberlist.spring.internal.cache.UnsharedCaches;
 import io.memberlist.spring.internal.events.MemberlistClusterEventsAutoConfiguration;
 import io.memberlist.spring.internal.ownership.MemberlistOwnershipAutoConfiguration;
+import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -18,6 +19,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
 
 /** Settings in the file of an application's own placeholder configurer. */
 class PlaceholderConfigurerTest {
@@ -30,6 +33,10 @@ class PlaceholderConfigurerTest {
     file.setProperty(name, value);
     var configurer = new PropertySourcesPlaceholderConfigurer();
     configurer.setProperties(file);
+    return with(configurer);
+  }
+
+  private static ApplicationContextRunner with(PropertySourcesPlaceholderConfigurer configurer) {
     return new ApplicationContextRunner()
         .withConfiguration(
             AutoConfigurations.of(
@@ -72,6 +79,16 @@ class PlaceholderConfigurerTest {
   @Test
   void theEnvironmentWins() {
     assertSharesOnlyPrices(withInFile(EXCLUDE, "prices").withPropertyValues(EXCLUDE + "=logins"));
+  }
+
+  @Test
+  void theEnvironmentAppliesBesideAConfigurerWithSourcesOfItsOwn() {
+    var sources = new MutablePropertySources();
+    sources.addLast(new MapPropertySource("own", Map.of("memberlist.auto-startup", "false")));
+    var configurer = new PropertySourcesPlaceholderConfigurer();
+    configurer.setPropertySources(sources);
+
+    assertSharesOnlyPrices(with(configurer).withPropertyValues(EXCLUDE + "=logins"));
   }
 
   @Test

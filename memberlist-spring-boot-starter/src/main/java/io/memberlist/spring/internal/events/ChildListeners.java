@@ -28,7 +28,7 @@ final class ChildListeners {
               + " events arrive in its parent: "
               + String.join(", ", neverCalled)
               + ". Move them to the parent. If they need only the child's local events, set"
-              + " memberlist.cluster-events.enabled=false in the child");
+              + " memberlist.cluster-events.enabled=false in a file that only the child loads");
     }
   }
 }
