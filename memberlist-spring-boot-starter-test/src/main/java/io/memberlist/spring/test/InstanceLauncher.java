@@ -75,7 +75,10 @@ final class InstanceLauncher {
           context.addBeanFactoryPostProcessor(putFirst);
           context.addBeanFactoryPostProcessor(this::shareDatabases);
           context.getBeanFactory().registerSingleton("memberlistTestCluster", cluster);
-          separateJCache(context);
+          var classes = context.getClassLoader();
+          if (classes != null && ClassUtils.isPresent("javax.cache.Cache", classes)) {
+            context.getBeanFactory().addBeanPostProcessor(new OwnJCache(classes));
+          }
         };
     var callersLoader = Thread.currentThread().getContextClassLoader();
     try {
@@ -87,19 +90,6 @@ final class InstanceLauncher {
       throw new IllegalStateException(name + " did not start: " + cause, cause);
     } finally {
       Thread.currentThread().setContextClassLoader(callersLoader);
-    }
-  }
-
-  /**
-   * Gives the starting instance its own JCache providers, of which there is one set for each
-   * context class loader. With the first instance's, it would share that one's entries, and close
-   * its caches when it stops. The new loader defines no class, and the beans keep the old one.
-   */
-  private static void separateJCache(ConfigurableApplicationContext context) {
-    var loader = context.getClassLoader();
-    if (loader != null && ClassUtils.isPresent("javax.cache.Cache", loader)) {
-      context.setClassLoader(loader);
-      Thread.currentThread().setContextClassLoader(new ClassLoader(loader) {});
     }
   }
 

@@ -16,6 +16,7 @@ import org.hibernate.annotations.Cache;
 import org.hibernate.annotations.CacheConcurrencyStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -70,6 +71,13 @@ class JCacheOfInstancesTest {
   @EnableCaching
   @Import(Prices.class)
   static class Shop {
+
+    /** Its proxy can be defined only by the loader of the package-private interface. */
+    @Bean
+    String handMadeProxy() {
+      Supplier target = () -> 1;
+      return "price " + ((Supplier) new ProxyFactory(target).getProxy()).price();
+    }
 
     /** Gets the manager as Spring Boot does. */
     @Bean
