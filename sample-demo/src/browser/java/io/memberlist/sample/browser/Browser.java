@@ -126,10 +126,9 @@ final class Browser implements AutoCloseable {
 
   /** Nothing of an earlier page is left, and nothing will move. */
   void reset() {
-    earlyScripts.forEach(
-        script ->
-            driver.executeCdpCommand(
-                "Page.removeScriptToEvaluateOnNewDocument", Map.of("identifier", script)));
+    earlyScripts.forEach(script ->
+        driver.executeCdpCommand(
+            "Page.removeScriptToEvaluateOnNewDocument", Map.of("identifier", script)));
     earlyScripts.clear();
     driver.get("about:blank");
     screen(1440, 1000, STILL);

@@ -74,11 +74,10 @@ class LivePageTest {
     assertThat(browser.all("#members tbody tr")).hasSize(5);
     assertThat(browser.text("header")).contains("sample", "live", "not encrypted");
     browser.await(() -> browser.driver().getTitle().equals("5 members – sample"));
-    browser.await(
-        () ->
-            browser
-                .script("return document.getElementById('announce').textContent")
-                .equals("5 members, all healthy"));
+    browser.await(() ->
+        browser
+            .script("return document.getElementById('announce').textContent")
+            .equals("5 members, all healthy"));
     assertThat(browser.script("return document.cookie + Object.keys(localStorage)")).isEqualTo("");
     browser.assertAccessible();
     browser.assertQuiet();

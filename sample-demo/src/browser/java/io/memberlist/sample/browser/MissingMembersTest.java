@@ -153,10 +153,10 @@ class MissingMembersTest {
         .driver()
         .executeAsyncScript(
             """
-        const click = () => document.getElementById('tour-do').click();
-        click();
-        requestAnimationFrame(() => { click(); arguments[0](); });\
-        """);
+            const click = () => document.getElementById('tour-do').click();
+            click();
+            requestAnimationFrame(() => { click(); arguments[0](); });\
+            """);
 
     browser.await(() -> browser.text("#tour").startsWith("2/5"));
     assertThat(sample.get("/demo").body()).containsOnlyOnce("killed");

@@ -195,11 +195,10 @@ class OperatorTest {
 
       browser.command("kill", holder);
       browser.await(() -> browser.content("#story").contains("runs the job now, after " + holder));
-      browser.await(
-          () ->
-              browser
-                  .content("#story")
-                  .matches("(?s).*orders: shards? [\\d, ]+ moved from " + holder + " to .*"));
+      browser.await(() ->
+          browser
+              .content("#story")
+              .matches("(?s).*orders: shards? [\\d, ]+ moved from " + holder + " to .*"));
       assertThat(browser.text("#demo-job b")).startsWith("demo-").isNotEqualTo(holder);
       browser.screen(1280, 800, Browser.STILL);
       assertThat(browser.all("#story .feed").get(0).getRect().height)
@@ -216,10 +215,8 @@ class OperatorTest {
   }
 
   private static void awaitPrices(Browser browser, String price, int nodes) {
-    browser.await(
-        () ->
-            browser.all(".price").stream().filter(td -> td.getText().equals(price)).count()
-                == nodes);
+    browser.await(() ->
+        browser.all(".price").stream().filter(td -> td.getText().equals(price)).count() == nodes);
   }
 
   /** The page fits and is accessible: light and dark, wide and narrow. */
@@ -250,9 +247,8 @@ class OperatorTest {
     var media = Map.of("prefers-color-scheme", scheme, "prefers-reduced-motion", "reduce");
     browser.screen(width, height, media);
     browser.await(() -> browser.all("#picture-head.hidden").isEmpty() == (width > 1000));
-    browser.await(
-        () ->
-            Boolean.TRUE.equals(
-                browser.script("return document.documentElement.scrollWidth <= innerWidth")));
+    browser.await(() ->
+        Boolean.TRUE.equals(
+            browser.script("return document.documentElement.scrollWidth <= innerWidth")));
   }
 }

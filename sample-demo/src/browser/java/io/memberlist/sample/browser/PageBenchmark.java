@@ -34,8 +34,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 /**
  * What an open page costs the application, with 500 members, 20 changes and 200 messages a second.
  * CPU time is that of the page's threads, writing to the connection included, so that other work on
- * the machine matters little; limits of time are three times the aims. {@code docs/reference/figures.md} has
- * the figures, and {@code docs/dev/measuring.md} the command.
+ * the machine matters little; limits of time are three times the aims. {@code
+ * docs/reference/figures.md} has the figures, and {@code docs/dev/measuring.md} the command.
  */
 class PageBenchmark {
 
@@ -112,12 +112,11 @@ class PageBenchmark {
   /** Left alone, the list takes 50 minutes to reach its limit, and looks like a leak until then. */
   private void fillEventList(Browser browser) {
     var recorders = context.getBean(Recorders.class);
-    browser.await(
-        () -> {
-          IntStream.range(0, EVENT_ROWS).forEach(i -> recorders.note("event", null, "event " + i));
-          return (Long) browser.script("return document.querySelectorAll('.feed li').length")
-              >= EVENT_ROWS;
-        });
+    browser.await(() -> {
+      IntStream.range(0, EVENT_ROWS).forEach(i -> recorders.note("event", null, "event " + i));
+      return (Long) browser.script("return document.querySelectorAll('.feed li').length")
+          >= EVENT_ROWS;
+    });
     awaitSeconds(2);
   }
 
@@ -151,12 +150,11 @@ class PageBenchmark {
     var hub = context.getBean(UiHub.class);
     var nanos =
         LongStream.range(0, 500)
-            .map(
-                i -> {
-                  long begin = THREADS.getCurrentThreadCpuTime();
-                  hub.stateJson(null);
-                  return THREADS.getCurrentThreadCpuTime() - begin;
-                })
+            .map(i -> {
+              long begin = THREADS.getCurrentThreadCpuTime();
+              hub.stateJson(null);
+              return THREADS.getCurrentThreadCpuTime() - begin;
+            })
             .toArray();
     int bytes = hub.stateJson(null).getBytes(StandardCharsets.UTF_8).length;
     long first = TimeUnit.NANOSECONDS.toMicros(nanos[0]);

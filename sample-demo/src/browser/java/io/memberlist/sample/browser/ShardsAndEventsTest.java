@@ -89,15 +89,13 @@ class ShardsAndEventsTest {
   /** Waits until these members own the shards, and each tile is drawn at its real owner. */
   private static void awaitShardsOn(Browser browser, Sample sample, String... members) {
     var shards = ShardController.orders(sample.bean(Ownership.class));
-    browser.await(
-        () -> {
-          var owners =
-              IntStream.range(0, shards.count())
-                  .mapToObj(shard -> shards.ownerOf(shard).map(node -> node.name()).orElse(""))
-                  .toList();
-          return Set.copyOf(owners).equals(Set.of(members))
-              && owners.equals(browser.script(NEAREST));
-        });
+    browser.await(() -> {
+      var owners =
+          IntStream.range(0, shards.count())
+              .mapToObj(shard -> shards.ownerOf(shard).map(node -> node.name()).orElse(""))
+              .toList();
+      return Set.copyOf(owners).equals(Set.of(members)) && owners.equals(browser.script(NEAREST));
+    });
   }
 
   private static String label(Browser browser, String member) {
