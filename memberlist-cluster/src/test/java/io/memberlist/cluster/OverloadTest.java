@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A cluster that was short of CPU calms down. {@code -Doverload.seeds} sets the number of seeds,
  * {@code -Dmembers} the size, and {@code -Doverload.share} the multiple of the usual need.
  */
-@Tag("long")
+@Tag("extended")
 class OverloadTest {
 
   private static final int MEMBERS = Integer.getInteger("members", 30);

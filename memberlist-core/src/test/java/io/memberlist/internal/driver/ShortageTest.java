@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A process runs out of something for seconds, again and again. Its member is one afterwards: the
  * others have it, it takes in who is new, and finds out by itself who is dead.
  */
-@Tag("long")
+@Tag("extended")
 @EnabledOnOs(
     value = {OS.LINUX, OS.MAC},
     disabledReason = "lowers a limit with the ulimit of a POSIX shell")

@@ -40,7 +40,7 @@ class UnrulyApplicationTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("extended")
   void aNodeSurvivesItsApplicationHoweverOftenThatIsTried() throws Exception {
     run(100, 500);
   }

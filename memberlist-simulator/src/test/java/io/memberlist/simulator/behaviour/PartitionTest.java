@@ -91,7 +91,7 @@ class PartitionTest {
     }
   }
 
-  @Tag("long")
+  @Tag("extended")
   @Test
   void aDayLongPartitionHealsAsFast() {
     var cluster = rejoining(3);
@@ -166,7 +166,7 @@ class PartitionTest {
             });
   }
 
-  @Tag("long")
+  @Tag("extended")
   @Test
   void aDeadNodeDoesNotComeBackInARestartStorm() {
     var cluster = SimCluster.of(31).nodes(500).withoutHash().warm();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
  * encrypted cluster carries events, evictions, requests and WebSocket messages, and shares shards
  * and jobs.
  */
+@Tag("extended")
 class UpgradeTest {
 
   @Test
