@@ -33,7 +33,6 @@ class ReleasedBytesTest {
         "0200000000000000070000000000000008000670726963657300047465787400076772c3b6c39f65");
   }
 
-  /** The release ignores what follows a key. */
   @Test
   void aPutIsAnEvictionAndItsDigest() throws IOException {
     assertReleased(
@@ -42,7 +41,6 @@ class ReleasedBytesTest {
             + "0000000000000009");
   }
 
-  /** The release passes over an eviction from a cache that it does not have. */
   @Test
   void aNoticeIsAnEvictionFromNoCache() throws IOException {
     var start = "02" + "00".repeat(16) + "0000";

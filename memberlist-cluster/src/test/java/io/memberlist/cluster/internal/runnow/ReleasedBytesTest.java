@@ -23,6 +23,13 @@ class ReleasedBytesTest {
   }
 
   @Test
+  void aDirectCallWithItsAge() {
+    assertReleased(
+        new RunMessage(RunMessage.REQUEST, 7, "a", 0, 500),
+        "010000000000000007000161000000000000000000000000000001f4");
+  }
+
+  @Test
   void aRunThatGoesOn() {
     assertReleased(new RunMessage(RunMessage.RUNNING, 7, ""), "0200000000000000070000" + NO_RUN);
   }
