@@ -17,6 +17,8 @@ s/\.on(Method|Constructor)Invocation\(/.on\1(/
   s/SerializationContext/SerializerProvider/g
   s/BeanDescription\.Supplier/BeanDescription/g
   s/writeName/writeFieldName/
+  s/serializeAsProperty/serializeAsField/
+  s/\.defaultSerializationView\((.*)\)\.build\(\)/.build().setConfig(new JsonMapper().getSerializationConfig().withView(\1))/
   s/ser\.std\.Simple/ser.impl.Simple/
   s/core\.json\.JsonFactory/core.JsonFactory/
 }

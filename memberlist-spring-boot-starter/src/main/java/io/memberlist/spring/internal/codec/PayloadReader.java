@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.codec;
 
 import io.memberlist.cluster.internal.codec.UnreadableException;
 import io.memberlist.spring.cluster.ClusterEventCodec;
+import io.memberlist.spring.internal.spi.JsonFailure;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,8 @@ public final class PayloadReader {
       return codec instanceof RecordClusterEventCodec records
           ? records.readValue(payload.body(), type)
           : codec.read(payload.body(), type.toClass());
+    } catch (JsonFailure e) {
+      throw new UnreadableException(String.valueOf(e.getMessage()));
     } catch (Exception | Error e) {
       throw UnreadableException.of(e);
     }

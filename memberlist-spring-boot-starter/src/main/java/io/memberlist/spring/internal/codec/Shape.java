@@ -87,6 +87,9 @@ record Shape(
       @Nullable Field field,
       @Nullable EventSources sources) {
 
+    /** The place of a value that no field holds. */
+    static final Slot ROOT = new Slot("the value", Declared.CLASSES, Mask.NONE, null, null, null);
+
     @Nullable Object of(Object bean) throws Exception {
       return property != null ? property.getter().get(bean) : fieldOf(bean);
     }
@@ -101,6 +104,10 @@ record Shape(
 
     @Nullable Object fieldOf(Object bean) {
       return field == null ? null : ReflectionUtils.getField(field, bean);
+    }
+
+    @Nullable String jsonName() {
+      return property == null ? null : property.name();
     }
 
     boolean isFormatted() {

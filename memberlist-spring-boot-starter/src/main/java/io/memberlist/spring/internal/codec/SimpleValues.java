@@ -2,10 +2,12 @@ package io.memberlist.spring.internal.codec;
 
 import java.net.URL;
 import java.util.Calendar;
+import java.util.Date;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
+import org.springframework.util.ObjectUtils;
 
 /** Enums and the JDK's values, which can be compared without running the application's code. */
 final class SimpleValues {
@@ -55,13 +57,18 @@ final class SimpleValues {
         || (value instanceof Number && !(value instanceof Comparable));
   }
 
-  /** Returns a hash code that equal simple values share, and 0 for any other value. */
-  static int hash(@Nullable Object value) {
-    return value instanceof Comparable
-            && include(value)
-            && (value instanceof String || !lacksEquals(value))
-            && !(value instanceof Calendar)
-        ? value.hashCode()
-        : 0;
+  /** Returns a hash code that a simple value shares with its copy, and with few others. */
+  @SuppressWarnings("JavaUtilDate")
+  static int hash(Object value) {
+    return switch (value) {
+      case Enum<?> constant -> constant.name().hashCode();
+      case Date time -> Long.hashCode(time.getTime());
+      case Calendar time -> Long.hashCode(time.getTimeInMillis());
+      case StackTraceElement frame -> Objects.hash(frame.getClassName(), frame.getLineNumber());
+      default ->
+          value.getClass().isArray()
+              ? ObjectUtils.nullSafeHashCode(value)
+              : value.toString().hashCode();
+    };
   }
 }

@@ -210,24 +210,6 @@ final class Shapes {
     public Credentials login = new Credentials();
   }
 
-  public static class Counted {
-    static final AtomicLong READS = new AtomicLong();
-
-    private long id;
-
-    @JsonSerialize(using = ToStringSerializer.class)
-    public long getId() {
-      READS.incrementAndGet();
-      return id;
-    }
-
-    public void setId(long id) {
-      this.id = id;
-    }
-  }
-
-  record Counting(HashSet<Counted> all) {}
-
   record Envelope<T>(String kind, T payload) {}
 
   record Typed(Envelope<Long> id, Envelope<List<Address>> addresses) {}
@@ -370,6 +352,7 @@ final class Shapes {
 
   public static class Cart {
     public long id;
+    public int itemCount;
     @JsonIgnore public String coupon;
     private Long version;
 

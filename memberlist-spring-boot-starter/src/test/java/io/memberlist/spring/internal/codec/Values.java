@@ -20,7 +20,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.util.ObjectUtils;
@@ -43,14 +42,10 @@ record Values(Random random, boolean arriving) {
     return String.join("", some(() -> PARTS.get(random.nextInt(PARTS.size()))));
   }
 
-  /** Returns a text that arrives as the mask makes it. */
-  String secret(UnaryOperator<String> mask) {
-    var secret = SECRET + random.nextInt();
-    return arriving ? mask.apply(secret) : secret;
-  }
-
+  /** Returns a text that stays at home. */
   String secret() {
-    return secret(_ -> null);
+    var secret = SECRET + random.nextInt();
+    return arriving ? null : secret;
   }
 
   long number() {

@@ -65,7 +65,8 @@ class EventMistakesTest {
         assertThatIllegalArgumentException()
             .isThrownBy(() ->
                 context.getBean(ClusterEventPublisher.class).publish(new Nested(List.of(filled))))
-            .withMessageContainingAll("cluster event 'nested'", "Accessors.id", "Use records"));
+            .withMessageContainingAll(
+                "cluster event 'nested'", "Accessors.id", "Give it a getter"));
   }
 
   @Test

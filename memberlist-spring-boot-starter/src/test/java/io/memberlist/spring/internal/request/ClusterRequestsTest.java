@@ -267,7 +267,7 @@ class ClusterRequestsTest {
 
           assertThatIllegalArgumentException()
               .isThrownBy(() -> context.getBean(ClusterRequests.class).ask(local, request).join())
-              .withMessageContainingAll("Charge[\"card\"]", "Use records")
+              .withMessageContainingAll("Charge[\"card\"]", "@JsonTypeInfo")
               .withMessageNotContaining("confidential");
         });
   }
