@@ -154,7 +154,7 @@ class KeyRotationTest {
     cluster.run(ofSeconds(15));
 
     assertRefused(on(a).rotate(NEW), c, "is missing");
-    assertRefused(on(newcomer).rotate(NEW), c, "dismiss it on '" + a.name() + "'");
+    assertRefused(on(newcomer).rotate(NEW), c, "dismiss it on '" + newcomer.name() + "'");
     assertAllHold(OLD);
 
     fleet.files.remove(c.name());

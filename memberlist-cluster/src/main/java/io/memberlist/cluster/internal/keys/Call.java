@@ -169,10 +169,8 @@ public final class Call {
     }
     for (var name : report.missing()) {
       var text = "is missing; wait until it returns, or dismiss it on '%s' and call there";
-      if (member.equals(self)) {
-        obstacles.put(name, text.formatted(member));
-      } else if (!dismissed.contains(name)) {
-        obstacles.putIfAbsent(name, text.formatted(member));
+      if (member.equals(self) || !dismissed.contains(name)) {
+        obstacles.put(name, text.formatted(self));
       }
     }
   }
