@@ -52,6 +52,9 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
               + " SELECT, INSERT, UPDATE and DELETE on it")
           .formatted(SeedTable.SCHEMA, PREFIX);
 
+  private static final String ROUTING =
+      "If the data source routes by tenant, mark one that does not with @MemberlistDataSource";
+
   private final SeedTable table;
   private final Supplier<Memberlist> memberlist;
   private final MemberlistJdbcProperties properties;
@@ -179,12 +182,13 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
     }
     lastFailure = failure.getClass();
     log.warn(
-        "Cannot use the table of seeds {}, so new instances may not find this one: {}. {}.",
+        "Cannot use the table of seeds {}, so new instances may not find this one: {}. {}. {}.",
         properties.getTableName(),
         reasonOf(failure),
         failure instanceof SeedTable.UnreadableTableException
             ? REMEDY
-            : "The cluster keeps running, and this node keeps trying");
+            : "The cluster keeps running, and this node keeps trying",
+        ROUTING);
   }
 
   private static String reasonOf(Throwable failure) {
@@ -209,8 +213,8 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
     if (completesInTime(check) && check.resultNow().isPresent()) {
       starting.shutdown();
       var reason =
-          "needs the table %s, or the instances cannot find each other: %s. %s"
-              .formatted(properties.getTableName(), check.resultNow().get(), REMEDY);
+          "needs the table %s, or the instances cannot find each other: %s. %s. %s"
+              .formatted(properties.getTableName(), check.resultNow().get(), REMEDY, ROUTING);
       throw new InvalidMemberlistPropertyException(
           new PropertyViolations(PREFIX + ".").refuse("enabled", true, reason).all());
     }

@@ -100,7 +100,8 @@ final class SeedTable {
   /**
    * Tries what {@link #renew} needs, but changes no row. It creates the table if that is allowed.
    *
-   * @throws UnreadableTableException if the table is missing or cannot be written
+   * @throws UnreadableTableException if the table is missing or cannot be written. A read-only
+   *     table with rows passes: instances have written them, so it is in a failover or the like.
    */
   void check() throws SQLException {
     var update = "UPDATE %s SET expires_at = 0, node_name = node_name WHERE 1 = 0";
@@ -112,9 +113,17 @@ final class SeedTable {
       try {
         return update(connection, update) + update(connection, insert);
       } catch (SQLException e) {
-        throw isRefusal(e) || isReadOnly(e) ? new UnreadableTableException(e) : e;
+        boolean lasts = isRefusal(e) || (isReadOnly(e) && isEmpty(connection));
+        throw lasts ? new UnreadableTableException(e) : e;
       }
     });
+  }
+
+  private boolean isEmpty(Connection connection) throws SQLException {
+    try (var query = prepare(connection, "SELECT address FROM %s");
+        var rows = query.executeQuery()) {
+      return !rows.next();
+    }
   }
 
   /** Deletes an instance's row, unless another instance has taken over its address. */

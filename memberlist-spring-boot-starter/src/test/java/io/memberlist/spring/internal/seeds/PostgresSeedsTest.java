@@ -56,15 +56,26 @@ class PostgresSeedsTest extends SeedTableContract {
         "'memberlist.join.jdbc.initialize-schema' to 'always'");
   }
 
-  @Test
-  void aReadOnlyReplicaFailsTheStart() throws SQLException {
-    table().check();
+  private DataSource readOnly() {
     var replica = new PGSimpleDataSource();
     replica.setURL(((PGSimpleDataSource) dataSource()).getURL());
     replica.setUser(((PGSimpleDataSource) dataSource()).getUser());
     replica.setOptions("-c default_transaction_read_only=on");
+    return replica;
+  }
 
-    Instances.assertRefused(Instances.named("a", replica), "read-only");
+  @Test
+  void aReadOnlyTableThatIsEmptyFailsTheStart() throws SQLException {
+    table().check();
+
+    Instances.assertRefused(Instances.named("a", readOnly()), "read-only", "@MemberlistDataSource");
+  }
+
+  @Test
+  void oneThatInstancesHaveWrittenDoesNotAsInAFailover() throws SQLException {
+    table().renew(new Row("", "127.0.0.1:1", "running"));
+
+    Instances.named("a", readOnly()).run(context -> assertThat(context).hasNotFailed());
   }
 
   @Test
