@@ -10,6 +10,7 @@ import io.memberlist.spring.event.NodeSuspectedEvent;
 import io.memberlist.spring.internal.beans.ApplicationThreads;
 import io.memberlist.spring.internal.beans.Listeners;
 import io.memberlist.spring.internal.beans.OwnListener;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
@@ -120,6 +121,11 @@ final class Heartbeats
       checkScheduled.set(false);
       log.warn("A HeartbeatEvent waits for the next change of a member: {}", noThread.toString());
     }
+  }
+
+  /** Runs a task on the thread that publishes the heartbeats, unless this is closed first. */
+  void schedule(Duration delay, Runnable task) {
+    var unused = timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   private void publishIfChanged() {

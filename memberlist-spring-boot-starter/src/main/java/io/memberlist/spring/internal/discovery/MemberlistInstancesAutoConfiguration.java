@@ -128,5 +128,10 @@ public final class MemberlistInstancesAutoConfiguration {
         MemberlistLoadBalancerClientConfiguration.class,
         LoadBalancerConfigurationOrder.class
       })
-  static class LoadBalancer {}
+  static class LoadBalancer {
+    @Bean
+    CachedInstances memberlistCachedInstances(ApplicationContext context, Heartbeats heartbeats) {
+      return new CachedInstances(context, heartbeats);
+    }
+  }
 }
