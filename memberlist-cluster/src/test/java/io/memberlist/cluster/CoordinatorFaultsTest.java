@@ -69,7 +69,7 @@ class CoordinatorFaultsTest {
     var unused = stage.coordinator(0).handOver();
 
     assertThat(stage.untilActing(1)).isBetween(ofSeconds(3), ofSeconds(4));
-    assertThat(stage.jobs.warnings()).anyMatch(line -> line.contains("still running"));
+    assertThat(stage.jobs.warnings()).isEmpty();
     assertEveryDueTimeRanOnce(stage);
   }
 

@@ -1,5 +1,6 @@
 package io.memberlist.cluster.internal.coordinator;
 
+import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Status;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -20,6 +21,9 @@ final class GuardedMethods {
     final @Nullable Long addedAt;
 
     volatile boolean lacked;
+
+    /** Whether a peer has ever had it as a job. */
+    volatile boolean seenOnPeer;
 
     Method(boolean mayBecomeJob, @Nullable Long addedAt) {
       this.mayBecomeJob = mayBecomeJob;
@@ -47,6 +51,16 @@ final class GuardedMethods {
   Duty dutyOf(String name) {
     var method = methods.get(name);
     return method != null && method.lacked ? duties.of(name) : duties.role();
+  }
+
+  void heard(Status status) {
+    methods.forEach((name, method) -> method.seenOnPeer |= status.claim(name) != null);
+  }
+
+  /** Returns whether a peer has had the method as a job. May be called from any thread. */
+  boolean wasSeenOnPeer(String name) {
+    var method = methods.get(name);
+    return method != null && method.seenOnPeer;
   }
 
   int count() {

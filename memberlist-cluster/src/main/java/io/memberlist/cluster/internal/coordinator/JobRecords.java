@@ -66,6 +66,13 @@ final class JobRecords {
     return runOf(outcome);
   }
 
+  /** Describes a run that has just ended on this instance, and keeps no record of it. */
+  Job.Run unrecorded(String local, Duration duration, @Nullable Throwable failure) {
+    var started = Instant.ofEpochMilli(clocks.millis() - duration.toMillis());
+    return new Job.Run(
+        local, started, duration, failure == null ? null : failure.getClass().getName());
+  }
+
   synchronized void heard(Outcome outcome) {
     var known = entries.get(outcome.job());
     if (known == null || outcome.version() > known.outcome.version()) {

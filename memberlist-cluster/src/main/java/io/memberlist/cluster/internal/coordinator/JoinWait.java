@@ -1,10 +1,12 @@
 package io.memberlist.cluster.internal.coordinator;
 
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /**
  * Keeps a newly started instance from taking any duty while it is still trying to join the others,
- * because one of them may hold that duty.
+ * because one of them may hold that duty. The wait is limited, since the others may be gone. It
+ * begins again for as long as one of them answers in another key, which proves that it is not.
  */
 final class JoinWait {
 
@@ -17,7 +19,9 @@ final class JoinWait {
   private final CoordinatorSettings settings;
   private final Candidates candidates;
 
+  private volatile BooleanSupplier keptOut = () -> false;
   private boolean outlastedSettleTime;
+  private long beganAtUptime;
   private long searchedAt;
   private long heldUntilUptime;
   private volatile boolean holding;
@@ -31,20 +35,31 @@ final class JoinWait {
   /** Resets the state when the node starts. */
   void reset() {
     outlastedSettleTime = false;
+    beganAtUptime = 0;
     heldUntilUptime = 0;
+  }
+
+  /** Sets what tells whether a seed answers in another key. May be called from any thread. */
+  void beginAgainWhile(BooleanSupplier condition) {
+    keptOut = condition;
   }
 
   /** Re-evaluates whether this instance must wait. Call this before updating the roles. */
   void update(long now) {
     boolean searching = settings.searching().getAsBoolean();
     long uptime = candidates.uptimeNanos();
-    boolean expired = uptime >= CoordinatorSettings.nanos(settings.joinWait());
+    // A wait that is over stays over, or a newcomer with a wrong key would stop the jobs.
+    if (holding && searching && keptOut.getAsBoolean()) {
+      beganAtUptime = uptime;
+    }
+    boolean expired = uptime - beganAtUptime >= CoordinatorSettings.nanos(settings.joinWait());
     searchedAt = searching ? now : searchedAt;
     if (searching && !expired && !outlastedSettleTime && uptime >= settings.settleNanos()) {
       outlastedSettleTime = true;
       Election.LOG.info(
           "{} holds its scheduled jobs back until it has joined the others that its seeds name, but"
-              + " for at most {} after its start (join-wait). Nor does it become the coordinator",
+              + " for at most {} (join-wait) unless one has another key. Nor does it become the"
+              + " coordinator",
           candidates.localName(),
           settings.joinWait());
     }

@@ -1,6 +1,7 @@
 package io.memberlist.cluster.internal.coordinator;
 
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,10 @@ final class OwnCalls {
 
   void add(DueTime call) {
     calls.add(call);
+  }
+
+  List<DueTime> all() {
+    return List.copyOf(calls);
   }
 
   /** Returns the call that the given one must wait for, or null. */

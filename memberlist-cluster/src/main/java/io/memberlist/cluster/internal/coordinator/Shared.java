@@ -21,5 +21,6 @@ record Shared(
     JoinWait joinWait,
     RunHistory history,
     JobRecords records,
+    UnfinishedRuns unfinished,
     OpenRuns openRuns,
     Skips skips) {}

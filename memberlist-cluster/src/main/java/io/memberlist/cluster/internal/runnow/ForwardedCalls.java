@@ -130,6 +130,21 @@ final class ForwardedCalls {
     }
   }
 
+  /** Returns whether there is a call that has not been sent. */
+  synchronized boolean anyWaits() {
+    return jobs.values().stream().anyMatch(calls -> calls.waiting);
+  }
+
+  /** Removes the waiting calls that no peer is known to have a job for, and returns their work. */
+  synchronized List<Runnable> withdraw() {
+    var stranded =
+        jobs.values().stream()
+            .filter(calls -> calls.waiting && !election.wasSeenOnPeer(calls.job))
+            .toList();
+    jobs.values().removeAll(stranded);
+    return stranded.stream().map(calls -> calls.unscheduled).toList();
+  }
+
   /** Reports the calls that have not been sent. */
   synchronized void stopping() {
     stopped = true;

@@ -146,6 +146,29 @@ public final class RunRequests implements ChannelHandler, NodeWatcher, FailureWa
     forwarded.add(job, unscheduled);
   }
 
+  /**
+   * Gives the forwarded calls a last second to reach another instance, if there may be one. An
+   * instance that stops right after its start has only just begun to learn who has their jobs.
+   */
+  public void awaitDelivery() {
+    long steps = SEARCH.dividedBy(SEARCH_STEP);
+    while (steps-- > 0
+        && forwarded.anyWaits()
+        && (node.numMembers() > 1 || election.awaitsJoin())) {
+      channel.await(new CompletableFuture<>(), SEARCH_STEP);
+    }
+  }
+
+  /**
+   * Takes back the forwarded calls that still wait, unless another instance has been seen with
+   * their job.
+   *
+   * @return what each would run if no instance scheduled its job, in the order of the calls
+   */
+  public List<Runnable> withdrawCalls() {
+    return forwarded.withdraw();
+  }
+
   @Override
   public void started() {
     forwarded.started();

@@ -7,6 +7,7 @@ import io.memberlist.spring.cluster.CoordinatorRevokedEvent;
 import io.memberlist.spring.internal.beans.ApplicationThreads;
 import io.memberlist.spring.internal.config.TestMode;
 import io.memberlist.spring.internal.instances.SoleInstance;
+import io.memberlist.spring.internal.node.access.NonWebApplication;
 import io.memberlist.spring.internal.node.tags.AnnouncedTags;
 import io.memberlist.spring.internal.node.tags.InstanceState;
 import java.time.Duration;
@@ -81,6 +82,8 @@ final class Candidacy {
       builder.joinWait(properties.getJoinWait(), state::isSearching);
     }
     runner = new JobRunner(node, Elections.enter(builder, context), this::isAlone, context);
+    runner.election().prolongJoinWaitWhile(state::isKeptOutByKey);
+    state.jobsWaitWhile(runner.election()::awaitsJoin);
   }
 
   JobRunner runner() {
@@ -162,6 +165,19 @@ final class Candidacy {
     var published = new CompletableFuture<Boolean>();
     queue(() -> published.complete(true));
     await(published, BRIEFLY);
+  }
+
+  /**
+   * Keeps the calls of an application without a web server from being lost at its exit, because
+   * they may be all that it was started for.
+   */
+  void finishCalls() {
+    if (context.isClosed() && NonWebApplication.isPresentIn(context)) {
+      runner.manualRuns().awaitDelivery();
+      if (properties.getMinMembers() == 1) {
+        runner.makeLastCalls();
+      }
+    }
   }
 
   private static void await(Future<?> end, Duration limit) {

@@ -52,6 +52,9 @@ final class JobRunner {
 
   private static final int MOST_NAMES = 10_000;
 
+  /** The turn of a run that the election has no part in. */
+  private static final Turn UNELECTED = () -> {};
+
   /** The jobs of each context that shares this coordinator. */
   final Set<ScheduledJobs> sources = ConcurrentHashMap.newKeySet();
 
@@ -74,6 +77,9 @@ final class JobRunner {
 
   private final Set<JobRun> running = ConcurrentHashMap.newKeySet();
   private volatile @Nullable JobMeters meters;
+
+  /** The thread that stops an application which makes its last calls itself; null until then. */
+  private volatile @Nullable Thread lastCaller;
 
   /** For each {@code runOnce} name, the last due time that ran without an election. */
   private final Map<String, Instant> ranAlone = new ConcurrentHashMap<>();
@@ -98,6 +104,7 @@ final class JobRunner {
     var threads = ApplicationThreads.of(context);
     newThread = ApplicationThreads.perJob(threads, "late-");
     manualRuns = new ManualRuns(node, this, ApplicationThreads.perJob(threads, "run-now-"));
+    election.atEachTick(() -> sources.forEach(jobs -> jobs.repeating.cancelDead()));
   }
 
   Coordinator coordinator() {
@@ -202,7 +209,7 @@ final class JobRunner {
     Optional<Turn> turn;
     if (isAlone()) {
       manualRuns.awaitEnd(job);
-      turn = Optional.of(() -> {});
+      turn = Optional.of(UNELECTED);
     } else if (instant == null) {
       turn = election.periodic(job, due.period, later);
     } else {
@@ -272,7 +279,10 @@ final class JobRunner {
    * together are merged into one.
    */
   Optional<JobRun> askCalled(String job, Object call, Consumer<JobRun> late) {
-    var turn = isAlone() ? Optional.<Turn>of(() -> {}) : election.call(call, lateCall(job, late));
+    var turn =
+        isAlone() || (lastCaller != null && election.isOnItsOwn())
+            ? Optional.of(UNELECTED)
+            : election.call(call, lateCall(job, late));
     return turn.map(granted -> calledRun(job, granted));
   }
 
@@ -283,15 +293,28 @@ final class JobRunner {
    * @param late receives the run if that becomes known only after the call
    */
   Optional<JobRun> askForwarded(String job, Consumer<JobRun> late) {
-    Turn unelected = () -> {};
-    if (isAlone() || (!times.containsKey(job) && election.isUnscheduled(job))) {
-      return Optional.of(calledRun(job, unelected));
+    if (isAlone()
+        || (!times.containsKey(job) && election.isUnscheduled(job))
+        || (lastCaller != null && !election.wasSeenOnPeer(job))) {
+      return Optional.of(calledRun(job, UNELECTED));
     }
     var turn = election.callIfHolder(job);
     if (turn.isEmpty()) {
-      manualRuns.forward(job, () -> lateCall(job, late).accept(unelected));
+      manualRuns.forward(job, () -> lateCall(job, late).accept(UNELECTED));
     }
     return turn.map(granted -> calledRun(job, granted));
+  }
+
+  /**
+   * Makes the waiting calls that no other instance could make, one after another on this thread.
+   * Further such calls run at once, because this instance will never be given their jobs.
+   */
+  void makeLastCalls() {
+    lastCaller = Thread.currentThread();
+    if (election.isOnItsOwn()) {
+      election.withdrawCalls().forEach(call -> call.accept(UNELECTED));
+    }
+    manualRuns.withdrawCalls().forEach(Runnable::run);
   }
 
   private Consumer<Turn> lateCall(String job, Consumer<JobRun> late) {
@@ -324,7 +347,7 @@ final class JobRunner {
     if (ranAlone.size() > MOST_NAMES) {
       ranAlone.clear();
     }
-    return due.equals(ranAlone.put(job, due)) ? Optional.empty() : Optional.of(() -> {});
+    return due.equals(ranAlone.put(job, due)) ? Optional.empty() : Optional.of(UNELECTED);
   }
 
   private void run(String job, Turn turn, Runnable work) {
@@ -370,10 +393,18 @@ final class JobRunner {
 
   /**
    * Returns a callback that submits {@code late} to the scheduler from a new thread. A scheduler
-   * with a concurrency limit could otherwise block the election.
+   * with a concurrency limit could otherwise block the election. The last calls run on the thread
+   * that makes them, so that the application stops only when they have ended.
    */
   private Consumer<Turn> onScheduler(@Nullable Executor own, Consumer<Turn> late) {
-    return turn -> HandOff.to(newThread, () -> submit(own, () -> late.accept(turn)));
+    return turn -> {
+      Runnable job = () -> late.accept(turn);
+      if (Thread.currentThread().equals(lastCaller)) {
+        runHere(job, "the application was stopping");
+      } else {
+        HandOff.to(newThread, () -> submit(own, job));
+      }
+    };
   }
 
   private void submit(@Nullable Executor own, Runnable job) {
@@ -413,16 +444,25 @@ final class JobRunner {
   }
 
   /**
-   * Leaves the election and stops handling requests for runs on demand. Runs in progress continue.
+   * Leaves the election and stops handling runs on demand. While a job is still running, it only
+   * passes the due times on: the others must hear how that job ends, and it may call theirs.
    */
   void leaveElection() {
+    if (election.isBusy()) {
+      election.passOnDueTimes();
+    } else {
+      closeChannels();
+    }
+  }
+
+  private void closeChannels() {
     election.close();
     manualRuns.close();
   }
 
   /** Leaves the election, and removes the meters. */
   void close() {
-    leaveElection();
+    closeChannels();
     var present = meters;
     if (present != null) {
       present.close();

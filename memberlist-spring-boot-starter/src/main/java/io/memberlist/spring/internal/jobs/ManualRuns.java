@@ -12,6 +12,7 @@ import io.memberlist.cluster.internal.runnow.RunFailures;
 import io.memberlist.cluster.internal.runnow.RunRequests;
 import io.memberlist.internal.log.LogEvent.Level;
 import io.memberlist.internal.log.RateLimitedLog;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -63,6 +64,14 @@ final class ManualRuns implements SmartLifecycle {
   /** Sends a direct call of a job to the instance that is assigned it. */
   void forward(String job, Runnable unscheduled) {
     requests.forward(job, unscheduled);
+  }
+
+  void awaitDelivery() {
+    requests.awaitDelivery();
+  }
+
+  List<Runnable> withdrawCalls() {
+    return requests.withdrawCalls();
   }
 
   /**

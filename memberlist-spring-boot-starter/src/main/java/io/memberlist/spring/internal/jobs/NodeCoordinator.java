@@ -211,6 +211,7 @@ public final class NodeCoordinator extends MemberlistCoordinator
       var created = create(node);
       if (created != null) {
         JobsStatus.register(context.getBeanFactory(), node, created.runner());
+        Interruption.register(context, created.runner().election());
         created.runner().registerMeters();
       }
     }
@@ -260,13 +261,14 @@ public final class NodeCoordinator extends MemberlistCoordinator
     stopped = false;
   }
 
-  /** Hands over the role, after waiting for running jobs. */
+  /** Hands over the role after waiting for running jobs, and sees to the calls that still wait. */
   @Override
   public void stop() {
     stopped = true;
     var entered = candidacy;
     if (entered != null) {
       entered.handOver();
+      entered.finishCalls();
     }
   }
 

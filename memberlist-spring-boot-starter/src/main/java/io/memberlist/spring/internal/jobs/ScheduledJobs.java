@@ -38,6 +38,8 @@ final class ScheduledJobs {
    */
   record Task(int index, Runnable cancelled) {}
 
+  final RepeatingTasks repeating = new RepeatingTasks();
+
   private final Map<String, Job> jobs = new ConcurrentHashMap<>();
   private final Set<String> switchedOff = ConcurrentHashMap.newKeySet();
 

@@ -24,6 +24,7 @@ import io.memberlist.spring.internal.config.conditions.ConditionalOnFile.OnFile;
 import io.memberlist.spring.internal.config.conditions.ConditionalOnNotInherited;
 import io.memberlist.spring.internal.config.conditions.ConditionalOnSwitch;
 import io.memberlist.spring.internal.node.access.FeatureNode;
+import io.memberlist.spring.internal.node.access.NonWebApplication;
 import io.memberlist.spring.internal.node.delegates.DelegateBeans;
 import io.memberlist.spring.internal.node.delegates.IdentityDelegate;
 import io.memberlist.spring.internal.node.delegates.NodeDelegate;
@@ -162,6 +163,13 @@ public final class MemberlistNodeConfiguration {
   @ConditionalOnSingleCandidate(Memberlist.class)
   FeatureNode memberlistFeatureNode(Memberlist memberlist) {
     return new FeatureNode(memberlist);
+  }
+
+  @Bean
+  @ConditionalOnNotWebApplication
+  NonWebApplication memberlistNonWebApplication(
+      ApplicationContext context, MemberlistProperties properties) {
+    return new NonWebApplication(context, properties);
   }
 
   @Bean
@@ -312,9 +320,8 @@ public final class MemberlistNodeConfiguration {
 
     @Bean
     @ConditionalOnNotWebApplication
-    KeepAliveThread memberlistKeepAlive(
-        ApplicationContext context, MemberlistProperties properties) {
-      return new KeepAliveThread(context, properties.keepAliveRequested());
+    KeepAliveThread memberlistKeepAlive(NonWebApplication application) {
+      return new KeepAliveThread(application);
     }
 
     @Bean

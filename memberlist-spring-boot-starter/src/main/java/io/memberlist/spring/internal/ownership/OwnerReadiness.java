@@ -144,7 +144,7 @@ final class OwnerReadiness implements SmartApplicationListener, OwnListener, Nod
   /** A refusal restarts the wait, so a seed that restarts does not hand its keys to an outsider. */
   private boolean hasWaitedInVain() {
     var finding = state.finding();
-    if (finding == Finding.TURNED_AWAY) {
+    if (finding.isRefusal()) {
       waitingSinceNanos = null;
       return false;
     }

@@ -1,5 +1,8 @@
 package io.memberlist.spring.internal.scheduling;
 
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledFuture;
@@ -26,6 +29,23 @@ public final class WatchedFuture<V> implements ScheduledFuture<V> {
       cancelled.run();
     }
     return result;
+  }
+
+  /** Returns what the task has thrown, if that has ended it. A repeating task then runs no more. */
+  public Optional<Throwable> failure() {
+    try {
+      // Future.state() could block: a trigger's future stands for whichever execution is next.
+      if (future.isDone()) {
+        future.get(0, TimeUnit.NANOSECONDS);
+      }
+    } catch (ExecutionException e) {
+      return Optional.of(Objects.requireNonNullElse(e.getCause(), e));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } catch (CancellationException | TimeoutException _) {
+      // It was cancelled, or has just been scheduled again.
+    }
+    return Optional.empty();
   }
 
   @Override

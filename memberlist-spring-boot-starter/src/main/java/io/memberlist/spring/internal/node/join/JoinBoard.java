@@ -25,8 +25,15 @@ public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeS
     ALONE,
     /** Too few seeds have answered. */
     SEEDS_AWAY,
-    /** A seed has answered, but has another key or label, for example. */
-    TURNED_AWAY
+    /** A seed has answered, but has another label, for example. */
+    TURNED_AWAY,
+    /** A seed has answered in a key that this node lacks. */
+    OTHER_KEY;
+
+    /** Returns whether a member is running that does not let this node in. */
+    public boolean isRefusal() {
+      return this == TURNED_AWAY || this == OTHER_KEY;
+    }
   }
 
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -34,6 +41,7 @@ public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeS
   private volatile Finding finding = Finding.NONE;
   private volatile Supplier<List<Problem>> problems = List::of;
   private volatile BooleanSupplier searching = () -> false;
+  private volatile BooleanSupplier jobsWait = () -> true;
   private volatile Runnable afterEachAttempt = () -> {};
   private volatile boolean startExpected;
   private volatile CompletableFuture<Boolean> firstAttempt =
@@ -133,6 +141,21 @@ public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeS
   /** Returns whether the node has found no other member yet, although its seeds may lead to one. */
   public boolean isSearching() {
     return searching.getAsBoolean();
+  }
+
+  /** Returns whether a seed has answered the latest attempt in another key, and is asked again. */
+  public boolean isKeptOutByKey() {
+    return finding == Finding.OTHER_KEY && status.nextAttempt() != null;
+  }
+
+  /** Sets what tells whether the jobs still wait for the join. */
+  public void jobsWaitWhile(BooleanSupplier condition) {
+    jobsWait = condition;
+  }
+
+  /** Returns whether the jobs wait for as long as the keys differ. */
+  boolean keyHoldsJobsBack() {
+    return isKeptOutByKey() && jobsWait.getAsBoolean();
   }
 
   /** Records what the latest join attempt has found, until the next {@link #update}. */

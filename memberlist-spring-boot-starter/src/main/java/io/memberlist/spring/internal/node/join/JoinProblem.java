@@ -53,11 +53,18 @@ record JoinProblem(JoinFailure failure, int minSeeds) {
     if (failure.alone()) {
       return Finding.ALONE;
     }
+    if (metOtherKey()) {
+      return Finding.OTHER_KEY;
+    }
     boolean turnedAway =
         !failure.seedsMayBeStarting()
             || (failure.result().others() > 0 && !knowsOthers)
             || reasons().values().stream().anyMatch(why -> why.contains("no answer to this name"));
     return turnedAway ? Finding.TURNED_AWAY : Finding.SEEDS_AWAY;
+  }
+
+  private boolean metOtherKey() {
+    return reasons().values().stream().anyMatch(why -> why.contains("could not decrypt"));
   }
 
   /** Returns why the attempt failed, for each seed. */
@@ -80,7 +87,7 @@ record JoinProblem(JoinFailure failure, int minSeeds) {
       return commonReason();
     }
     var reasons = reasons();
-    if (reasons.values().stream().anyMatch(reason -> reason.contains("could not decrypt"))) {
+    if (metOtherKey()) {
       return reasons + ". Set 'memberlist.secret-key' to the key that the members use now";
     }
     return reasons.isEmpty() ? "no seed is known yet" : reasons.toString();

@@ -50,8 +50,14 @@ public final class JoinTask implements JoinListener {
 
   private static final String CONSEQUENCE =
       "Until it has joined, this instance sees no other members. If it has @RunOnCoordinator jobs,"
-          + " it will run them all itself, unless 'memberlist.coordinator.min-members' is above 1."
-          + " If it uses Ownership, it will take all keys too, unless a seed turns it away or 'memberlist.ownership.min-members' is above 1";
+          + " %s. If it uses Ownership, it will take all keys, unless a seed turns it away or"
+          + " 'memberlist.ownership.min-members' is above 1";
+
+  private static final String RUNS_ALL_JOBS =
+      "it will run them all itself, unless 'memberlist.coordinator.min-members' is above 1";
+
+  private static final String RUNS_NO_JOBS =
+      "it does none of them for as long as a seed answers in another key";
 
   private final CountDownLatch attempted = new CountDownLatch(1);
   private final Memberlist memberlist;
@@ -213,7 +219,7 @@ public final class JoinTask implements JoinListener {
       return List.of();
     }
     var text = "This instance could not join any of its seeds; its log has the reasons. ";
-    return List.of(new Problem(Problem.Code.NOT_JOINED, text + CONSEQUENCE + ".", since));
+    return List.of(new Problem(Problem.Code.NOT_JOINED, text + consequence() + ".", since));
   }
 
   /**
@@ -225,6 +231,10 @@ public final class JoinTask implements JoinListener {
       searching = false;
     }
     return searching;
+  }
+
+  private String consequence() {
+    return CONSEQUENCE.formatted(board.keyHoldsJobsBack() ? RUNS_NO_JOBS : RUNS_ALL_JOBS);
   }
 
   private boolean isCutOff() {
@@ -276,7 +286,7 @@ public final class JoinTask implements JoinListener {
             "Could not join the cluster, attempt {}: {}{}",
             attempt,
             problem.text(),
-            isCutOff() ? ". " + CONSEQUENCE : "");
+            isCutOff() ? ". " + consequence() : "");
     if (attempt > maxRetries) {
       log.error("Gave up joining the cluster after {} attempts: {}", attempt, problem.text());
       events.add(origin -> new JoinAbandonedEvent(origin, attempt));

@@ -5,6 +5,7 @@ import io.memberlist.spring.internal.beans.OwnListener;
 import io.memberlist.spring.internal.node.join.JoinBoard;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.ApplicationArguments;
@@ -90,6 +91,16 @@ public final class InstanceState
   /** Returns whether the node has found no other member yet, although its seeds may lead to one. */
   public boolean isSearching() {
     return board.isSearching();
+  }
+
+  /** Returns whether a seed has answered in another key, and is asked again. */
+  public boolean isKeptOutByKey() {
+    return board.isKeptOutByKey();
+  }
+
+  /** Sets what tells whether the jobs still wait for the join, which a failed join reports. */
+  public void jobsWaitWhile(BooleanSupplier condition) {
+    board.jobsWaitWhile(condition);
   }
 
   /** Returns what the latest join attempt has found instead of a cluster to join. */
