@@ -13,6 +13,7 @@ import io.memberlist.spring.internal.config.TestMode;
 import io.memberlist.spring.internal.instances.ApplicationInstances;
 import io.memberlist.spring.internal.instances.ServiceTags;
 import io.memberlist.spring.internal.node.access.FeatureNode;
+import io.memberlist.spring.internal.node.access.NonWebApplication;
 import io.memberlist.spring.internal.node.join.Seeds;
 import io.memberlist.spring.request.ClusterRequests;
 import java.time.Duration;
@@ -21,10 +22,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
 import org.springframework.util.StringUtils;
 
 /**
@@ -39,13 +43,16 @@ import org.springframework.util.StringUtils;
  *       that is no map of tags is refused, and so is an application's own node without those tags.
  * </ol>
  *
- * <p>A test is refused only for its metadata. The starter's node is checked when it starts, so a
- * training run that exits before is not. A feature that is first used later is refused at that
- * call.
+ * <p>The first two rules refuse only the first start of a service, where a failure halts the
+ * rollout. A later lookup, a restart of the node, a one-off run and a build get a warning, and a
+ * test nothing. The starter's node is checked when it starts, so a training run that exits before
+ * is not.
  */
 public final class Identity implements SmartInitializingSingleton {
 
   public static final String BEAN_NAME = "memberlistIdentity";
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.join");
 
   private static final int MAX_BYTES = 512;
   private static final Duration SPREADING = Duration.ofSeconds(5);
@@ -66,6 +73,9 @@ public final class Identity implements SmartInitializingSingleton {
 
   private volatile @Nullable String tagsNeededBy;
   private volatile boolean tagsWanted;
+
+  /** Whether the starter's node has been let start. */
+  private volatile boolean started;
 
   public Identity(ApplicationContext context, AnnouncedTags tags, @Nullable String serviceId) {
     this.context = context;
@@ -127,7 +137,7 @@ public final class Identity implements SmartInitializingSingleton {
    */
   public void requireInstances(String feature, Memberlist used) {
     if (neededBy == null && !isMock(used)) {
-      if (node == null || used.status() != Memberlist.Status.STOPPED) {
+      if (node == null || started) {
         checkSettings(feature, used.config());
       }
       neededBy = feature;
@@ -201,6 +211,7 @@ public final class Identity implements SmartInitializingSingleton {
     if (feature != null && starting != null) {
       checkSettings(feature, starting.config());
     }
+    started = true;
     tags.beginLife(application);
     if (context.getBeanProvider(ServiceAnnouncement.class).getIfUnique() == null) {
       // An instance that is not announced as a service is not up, so that nobody calls it. If it
@@ -230,11 +241,30 @@ public final class Identity implements SmartInitializingSingleton {
     boolean inCode =
         config.rejoinSeeds() != null && !(config.rejoinSeeds() instanceof CurrentSeeds);
     if (!named && (inCode || seeds.hasSource())) {
-      throw IdentityException.noName(feature);
+      refuseOrWarn(IdentityException.noName(feature));
     }
     if (platform != null && onPlatform && !inCode && seeds.leadNowhereFrom(config.bindPort())) {
-      throw IdentityException.noSeeds(feature, platform);
+      refuseOrWarn(IdentityException.noSeeds(feature, platform));
     }
+  }
+
+  private void refuseOrWarn(IdentityException problem) {
+    if (isFirstStart() && isService()) {
+      throw problem;
+    }
+    log.warn("{}", problem.getMessage());
+  }
+
+  /** The starter does not see an application's own node start, so it goes by the context then. */
+  private boolean isFirstStart() {
+    return node != null ? !started : !(context instanceof Lifecycle own && own.isRunning());
+  }
+
+  /** Build servers set the variable CI. A wrong guess only lets the application start. */
+  private boolean isService() {
+    return !Boolean.parseBoolean(context.getEnvironment().getProperty("CI"))
+        && context.getBeanProvider(NonWebApplication.class).stream()
+            .noneMatch(NonWebApplication::isOneOff);
   }
 
   private void checkOwnNode(String feature, Memberlist own, boolean runs) {

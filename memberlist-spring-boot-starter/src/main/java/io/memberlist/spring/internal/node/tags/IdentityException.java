@@ -7,6 +7,8 @@ public final class IdentityException extends IllegalStateException {
   private static final String STOP =
       " If instances with jobs or requests run without these tags, stop them all for that change";
 
+  private static final String BUILD = " In a build, set the environment variable CI=true.";
+
   private final String description;
   private final String action;
 
@@ -23,7 +25,8 @@ public final class IdentityException extends IllegalStateException {
                 + " applications without a name would count as one.")
             .formatted(feature),
         "Set that property, which is safe in a rolling restart. If no instance is running, set"
-            + " spring.application.name instead.");
+            + " spring.application.name instead."
+            + BUILD);
   }
 
   static IdentityException noSeeds(String feature, Object platform) {
@@ -33,7 +36,8 @@ public final class IdentityException extends IllegalStateException {
             .formatted(platform, feature),
         "Set memberlist.join.seeds to a name of all instances, such as a headless Service. If this"
             + " is the only or the first instance, or your code calls join, set"
-            + " memberlist.join.seeds=none.");
+            + " memberlist.join.seeds=none."
+            + BUILD);
   }
 
   static IdentityException noTagMap(String feature) {
