@@ -107,7 +107,7 @@ final class UnfinishedRuns {
     } else if (wait > 0 && makeRoom()) {
       expiries.put(job, channel.nanoTime() + wait);
       Election.LOG.info(
-          "{} is still running on an instance that has given it up, so its next run waits",
+          "{} may still be running on an instance that stops, so its next run waits for that",
           escape(job));
     }
   }
