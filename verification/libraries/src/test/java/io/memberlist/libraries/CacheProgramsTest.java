@@ -1,17 +1,19 @@
 package io.memberlist.libraries;
 
 import static io.memberlist.libraries.CacheTrio.listener;
-import static io.memberlist.libraries.CacheTrio.scheduled;
 import static io.memberlist.libraries.CachingShop.onAnotherThread;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.memberlist.cluster.internal.CodeRun;
 import io.memberlist.libraries.CacheTrio.Account;
 import io.memberlist.libraries.CacheTrio.Outcome;
 import io.memberlist.libraries.CachingShop.Kind;
 import java.io.Serializable;
-import java.util.Objects;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.cache.Cache;
 
 /**
  * The ordinary programs that use a shared cache, with the loads, hits and stale reads that each
@@ -91,7 +94,8 @@ class CacheProgramsTest {
             new Outcome(5, 1, 0),
             t -> {
               t.each(3, i -> t.find(i, "ann"));
-              t.each(1, _ -> scheduled(() -> t.cache(0, "prices").put("ann", t.revoke("ann"))));
+              t.each(
+                  1, _ -> t.scheduled(0, () -> t.cache(0, "prices").put("ann", t.revoke("ann"))));
               t.each(3, i -> t.find(i, "ann"));
             }),
         right(
@@ -99,8 +103,8 @@ class CacheProgramsTest {
             new Outcome(4, 1, 0),
             t -> {
               t.each(2, i -> t.aside(i + 1, "ann"));
-              scheduled(() -> t.cache(0, "users").get("ann"));
-              t.each(1, _ -> scheduled(() -> t.cache(0, "users").put("ann", t.revoke("ann"))));
+              t.scheduled(0, () -> t.cache(0, "users").get("ann"));
+              t.each(1, _ -> t.scheduled(0, () -> t.cache(0, "users").put("ann", t.revoke("ann"))));
               t.each(3, i -> t.aside(i, "ann"));
             }),
         right(
@@ -204,17 +208,19 @@ class CacheProgramsTest {
             "a scheduled load that overlaps an eviction, and returns the old value once",
             new Outcome(4, 0, 1),
             t -> {
-              scheduled(() ->
-                  t.aside(
-                      1,
-                      "ann",
-                      Account.class,
-                      () -> {
-                        var old = t.row("ann");
-                        t.revoke("ann");
-                        onAnotherThread(() -> t.each(1, _ -> t.cache(0, "users").evict("ann")));
-                        return old;
-                      }));
+              t.scheduled(
+                  1,
+                  () ->
+                      t.aside(
+                          1,
+                          "ann",
+                          Account.class,
+                          () -> {
+                            var old = t.row("ann");
+                            t.revoke("ann");
+                            onAnotherThread(() -> t.each(1, _ -> t.cache(0, "users").evict("ann")));
+                            return old;
+                          }));
               t.each(3, i -> t.aside(i, "ann"));
             }),
         right(
@@ -231,6 +237,41 @@ class CacheProgramsTest {
                   });
               t.each(1, _ -> t.cache(1, "prices").put("ann", ann));
               t.each(3, i -> t.find(i, "ann"));
+            }),
+        right(
+            "@CachePut in a cache that nobody has missed",
+            new Outcome(2, 1, 0),
+            t -> {
+              t.each(3, i -> t.cache(i, "filled").put("ann", t.row("ann")));
+              t.each(1, _ -> t.on(0).prices().fill("ann", () -> t.revoke("ann")));
+              t.each(3, i -> t.filled(i, "ann"));
+            }),
+        right(
+            "a @Cacheable load that an eviction overtakes, and that returns the old value once",
+            new Outcome(2, 0, 1),
+            t -> {
+              Supplier<Account> overtaken =
+                  () -> {
+                    var old = t.load("ann");
+                    t.revoke("ann");
+                    onAnotherThread(() -> t.each(1, _ -> t.cache(0, "prices").evict("ann")));
+                    return old;
+                  };
+              t.read(() -> t.on(1).prices().byId("ann", overtaken));
+              t.find(1, "ann");
+            }),
+        right(
+            "a load before the node's start, which misses an eviction",
+            new Outcome(2, 0, 0),
+            t -> {
+              t.replace(
+                  1,
+                  early -> {
+                    early.prices().byId("ann", () -> t.load("ann"));
+                    t.revoke("ann");
+                    t.each(1, _ -> t.cache(0, "prices").evict("ann"));
+                  });
+              t.find(1, "ann");
             }),
         // What changes nothing costs the others nothing.
         right(
@@ -315,20 +356,14 @@ class CacheProgramsTest {
             "a scheduled refresh in a transaction",
             new Outcome(0, 3, 0),
             t -> {
-              t.each(3, i -> scheduled(() -> t.inTransaction(i, () -> warmUp(t, i, 1_000))));
+              t.each(3, i -> t.scheduled(i, () -> t.inTransaction(i, () -> warmUp(t, i, 1_000))));
               t.each(3, i -> t.find(i, "user-1"));
             }),
         right(
             "@CachePut after a miss",
             new Outcome(3, 57, 0),
             t -> {
-              t.each(
-                  60,
-                  i ->
-                      t.read(() ->
-                          Objects.requireNonNullElseGet(
-                              t.cache(i, "filled").get("ann", Account.class),
-                              () -> t.on(i).prices().fill("ann", () -> t.load("ann")))));
+              t.each(60, i -> t.filled(i, "ann"));
             }),
         right(
             "a listener that refreshes values which hold a time",
@@ -371,7 +406,7 @@ class CacheProgramsTest {
             "a scheduled table",
             new Outcome(0, 3, 0),
             t -> {
-              t.each(6, i -> scheduled(() -> t.cache(i, "countries").put("NZ", new Rate(i))));
+              t.each(6, i -> t.scheduled(i, () -> t.cache(i, "countries").put("NZ", new Rate(i))));
               t.each(3, i -> t.table(i, "NZ"));
             }),
         right(
@@ -381,25 +416,21 @@ class CacheProgramsTest {
               t.each(
                   6,
                   i ->
-                      scheduled(() -> {
-                        if (!new Rate(i).equals(t.cache(i, "countries").get("NZ", Rate.class))) {
-                          t.cache(i, "countries").put("NZ", new Rate(i));
-                        }
-                      }));
+                      t.scheduled(
+                          i,
+                          () -> {
+                            if (!new Rate(i)
+                                .equals(t.cache(i, "countries").get("NZ", Rate.class))) {
+                              t.cache(i, "countries").put("NZ", new Rate(i));
+                            }
+                          }));
               t.each(3, i -> t.table(i, "NZ"));
             }),
         right(
             "a table that a bean fills with get and put before the start",
             new Outcome(0, 1, 0),
             t -> {
-              t.replace(
-                  0,
-                  early ->
-                      listener(() -> {
-                        if (early.cache("countries").get("NZ") == null) {
-                          early.cache("countries").put("NZ", "New Zealand");
-                        }
-                      }));
+              t.replace(0, early -> fillIfAbsent(early.cache("countries"), "NZ"));
               t.table(0, "NZ");
             }),
         right(
@@ -463,7 +494,7 @@ class CacheProgramsTest {
             "it looks like a claimed row: put into the native cache",
             new Outcome(2, 1, 0),
             t -> {
-              t.each(3, i -> scheduled(() -> t.cache(i, "prices").put("rate", new Rate(i))));
+              t.each(3, i -> t.scheduled(i, () -> t.cache(i, "prices").put("rate", new Rate(i))));
               t.each(3, i -> rate(t, i));
             }),
         limit(
@@ -471,8 +502,137 @@ class CacheProgramsTest {
             "it is more than a transaction keeps: put after the commit",
             new Outcome(2, 1, 0),
             t -> {
-              t.each(3, i -> scheduled(() -> t.inTransaction(i, () -> warmUp(t, i, 10_001))));
+              t.each(3, i -> t.scheduled(i, () -> t.inTransaction(i, () -> warmUp(t, i, 10_001))));
               t.each(3, i -> t.find(i, "user-1"));
+            }));
+  }
+
+  /** An instance crashes before it has sent the eviction of Ann's row. */
+  private static Stream<Program> programsWithACrash() {
+    return Stream.of(
+        right(
+            "@Cacheable and a crash",
+            new Outcome(5, 0, 0),
+            t -> {
+              t.each(3, i -> t.find(i, "ann"));
+              t.crash();
+              t.each(2, i -> t.find(i, "ann"));
+            }),
+        right(
+            "cache-aside and a crash",
+            new Outcome(5, 0, 0),
+            t -> {
+              t.each(3, i -> t.aside(i, "ann"));
+              t.crash();
+              t.each(2, i -> t.aside(i, "ann"));
+            }),
+        right(
+            "a put on another thread than the miss, and a crash",
+            new Outcome(5, 0, 0),
+            t -> {
+              t.each(3, i -> t.reactively(i, "ann"));
+              t.crash();
+              t.each(2, i -> t.reactively(i, "ann"));
+            }),
+        right(
+            "@CachePut after a miss, and a crash",
+            new Outcome(5, 0, 0),
+            t -> {
+              t.each(3, i -> t.filled(i, "ann"));
+              t.crash();
+              t.each(2, i -> t.filled(i, "ann"));
+            }),
+        right(
+            "warmed copies whose first miss comes after a crash",
+            new Outcome(3, 0, 0),
+            t -> {
+              t.each(3, i -> t.cache(i, "users").put("ann", t.row("ann")));
+              t.crash();
+              t.each(1, _ -> t.aside(0, "bob"));
+              t.each(2, i -> t.aside(i, "ann"));
+            }),
+        right(
+            "a table that a listener of CacheClearedEvent fills again without a deleted row",
+            new Outcome(0, 2, 0),
+            t -> {
+              t.each(
+                  3,
+                  i -> {
+                    fill(t.cache(i, "countries"), "NZ", "deleted");
+                    t.on(i).onCacheCleared(name -> fill(t.cache(i, name), "NZ"));
+                  });
+              t.crash();
+              t.each(2, i -> assertThat(t.table(i, "NZ")).isNotNull());
+              t.each(2, i -> assertThat(t.table(i, "deleted")).isNull());
+            }));
+  }
+
+  /** Code that every instance may run calls {@code clear()}, and then {@code put}. */
+  private static Stream<Program> programsThatClear() {
+    return Stream.of(
+        right(
+            "a scheduled method that clears and warms if it is the coordinator",
+            new Outcome(0, 1, 0),
+            t -> {
+              t.each(3, i -> t.cache(i, "countries").put("ann", t.row("ann")));
+              t.scheduled(
+                  0,
+                  () -> {
+                    CodeRun.askedForWork();
+                    t.cache(0, "countries").clear();
+                    t.cache(0, "countries").put("ann", t.revoke("ann"));
+                  });
+              t.shop.settle();
+              t.each(3, i -> t.table(i, "ann"));
+            }),
+        right(
+            "an importer that clears and warms 200 rows before the first miss",
+            new Outcome(3, 0, 0),
+            t -> {
+              t.each(3, i -> t.scheduled(i, () -> importRows(t, i)));
+              t.revoke("user-0");
+              t.each(1, _ -> t.scheduled(0, () -> importRows(t, 0)));
+              t.shop.cluster.advance(Duration.ofHours(1));
+              t.each(1, _ -> t.aside(1, "added later"));
+              t.each(2, i -> t.aside(i + 1, "user-0"));
+            }),
+        right(
+            "a poller that clears copies before its instance's first request",
+            new Outcome(5, 0, 0),
+            t -> {
+              t.each(2, i -> t.reactively(i + 1, "ann"));
+              t.revoke("ann");
+              t.each(1, _ -> t.scheduled(0, () -> t.cache(0, "users").clear()));
+              t.each(3, i -> t.reactively(i, "ann"));
+            }),
+        right(
+            "a migration that clears copies in the startup",
+            new Outcome(4, 0, 0),
+            t -> {
+              t.find(1, "ann");
+              t.each(1, _ -> t.aside(1, "ann"));
+              t.revoke("ann");
+              t.replace(
+                  0, early -> List.of("prices", "users").forEach(it -> early.cache(it).clear()));
+              t.find(1, "ann");
+              t.aside(1, "ann");
+            }),
+        right(
+            "a request that clears a table",
+            new Outcome(0, 0, 0),
+            t -> {
+              t.each(3, i -> fill(t.cache(i, "countries"), "NZ"));
+              t.each(1, _ -> t.cache(0, "countries").clear());
+              t.each(3, i -> t.table(i, "NZ"));
+            }),
+        right(
+            "a table that the startup fills if absent, and to which a request adds a row",
+            new Outcome(0, 2, 0),
+            t -> {
+              t.replace(0, early -> fillIfAbsent(early.cache("countries"), "NZ"));
+              t.each(1, _ -> fillIfAbsent(t.cache(0, "countries"), "PE"));
+              t.table(0, "NZ");
+              t.table(0, "PE");
             }));
   }
 
@@ -489,13 +649,31 @@ class CacheProgramsTest {
     IntStream.range(0, size).forEach(i -> cache.put("user-" + i, trio.row("user-" + i)));
   }
 
+  private static void fill(Cache table, String... keys) {
+    Stream.of(keys).forEach(key -> table.put(key, "name of " + key));
+  }
+
+  private static void fillIfAbsent(Cache table, String key) {
+    if (table.get(key) == null) {
+      fill(table, key);
+    }
+  }
+
+  private static void importRows(CacheTrio trio, int instance) {
+    var cache = trio.cache(instance, "users");
+    cache.clear();
+    IntStream.range(0, 200).forEach(i -> cache.put("user-" + i, trio.row("user-" + i)));
+  }
+
   private static void rate(CacheTrio trio, int instance) {
     trio.read(() ->
         trio.on(instance).prices().byId("rate", () -> new Rate(trio.shop.loads.incrementAndGet())));
   }
 
   static Stream<Arguments> programsInEachKind() {
-    return programs().flatMap(it -> Stream.of(Kind.values()).map(kind -> Arguments.of(it, kind)));
+    return Stream.of(programs(), programsWithACrash(), programsThatClear())
+        .flatMap(Function.identity())
+        .flatMap(it -> Stream.of(Kind.values()).map(kind -> Arguments.of(it, kind)));
   }
 
   @ParameterizedTest(name = "{0}, {1}")

@@ -8,6 +8,7 @@ import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -68,11 +69,23 @@ final class CacheTrio implements AutoCloseable {
     return on(instance).cache(name);
   }
 
-  /** Replaces an instance with a new one, which runs the given code before its node starts. */
+  /** Replaces an instance with a new one, whose startup runs code before its node starts. */
   void replace(int instance, Consumer<Instance> beforeItsNodeStarts) {
+    replace(instance, beforeItsNodeStarts, _ -> {});
+  }
+
+  void replace(int instance, Consumer<Instance> beforeItsNodeStarts, Consumer<Instance> runner) {
     on(instance).memberlist().leave(Duration.ofSeconds(5));
     on(instance).memberlist().shutdown();
-    all.set(instance, shop.start(beforeItsNodeStarts));
+    all.set(instance, shop.start(beforeItsNodeStarts, runner));
+    shop.settle();
+  }
+
+  /** Kills the last instance, which has changed Ann's row and has not lived to evict it. */
+  void crash() {
+    revoke("ann");
+    on(2).node.kill();
+    shop.cluster.advance(Duration.ofMinutes(1));
   }
 
   /** Makes requests one after another, each when the evictions of the last have arrived. */
@@ -118,6 +131,26 @@ final class CacheTrio implements AutoCloseable {
     return aside(instance, id, Account.class, () -> row(id));
   }
 
+  /** Like that, but puts on another thread, as reactive code does. */
+  Account reactively(int instance, String id) {
+    return read(() -> {
+      var found = cache(instance, "users").get(id, Account.class);
+      var value = found != null ? found : load(id);
+      if (found == null) {
+        CachingShop.onAnotherThread(() -> cache(instance, "users").put(id, value));
+      }
+      return value;
+    });
+  }
+
+  /** Like that, but puts with {@code @CachePut}. */
+  Account filled(int instance, String id) {
+    return read(() ->
+        Objects.requireNonNullElseGet(
+            cache(instance, "filled").get(id, Account.class),
+            () -> on(instance).prices().fill(id, () -> load(id))));
+  }
+
   <T> T aside(int instance, String key, Class<T> type, Supplier<T> load) {
     return read(() -> {
       var value = cache(instance, "users").get(key, type);
@@ -135,10 +168,8 @@ final class CacheTrio implements AutoCloseable {
     return read(() -> cache(instance, "countries").get(key, Object.class));
   }
 
-  static void scheduled(Runnable code) {
-    try (var _ = CodeRun.begin(Runners.SOME)) {
-      code.run();
-    }
+  void scheduled(int instance, Runnable code) {
+    on(instance).scheduled(code);
   }
 
   static void listener(Runnable code) {

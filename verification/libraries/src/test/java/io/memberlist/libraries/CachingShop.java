@@ -5,17 +5,18 @@ import io.memberlist.Delegate;
 import io.memberlist.Memberlist;
 import io.memberlist.Tags;
 import io.memberlist.spring.cluster.CacheClearedEvent;
-import io.memberlist.spring.internal.cache.CacheEvictions;
+import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.internal.cache.CacheSharing;
 import io.memberlist.test.VirtualCluster;
 import io.memberlist.test.VirtualNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -23,6 +24,11 @@ import javax.cache.annotation.CacheKey;
 import javax.cache.annotation.CacheResult;
 import javax.cache.configuration.MutableConfiguration;
 import org.ehcache.jsr107.EhcacheCachingProvider;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.DefaultApplicationArguments;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CachePut;
@@ -32,10 +38,14 @@ import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.jcache.JCacheCacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
@@ -73,7 +83,18 @@ final class CachingShop implements AutoCloseable {
 
   @Configuration(proxyBeanMethods = false)
   @EnableCaching
+  @EnableScheduling
   static class Caching {}
+
+  /** A scheduled method that is never due by itself. */
+  static class Job {
+    Runnable code = () -> {};
+
+    @Scheduled(initialDelay = 1, fixedDelay = 1, timeUnit = TimeUnit.DAYS)
+    void run() {
+      code.run();
+    }
+  }
 
   static class Prices {
     @Cacheable(cacheNames = "prices", key = "#p0")
@@ -135,28 +156,38 @@ final class CachingShop implements AutoCloseable {
 
     private Instance() {
       context.getBeanFactory().registerSingleton("node", node.memberlist());
-      context.registerBean(
-          CacheEvictions.class,
-          () ->
-              new CacheEvictions(
-                  Set.of(),
-                  Set.of(),
-                  Set.of(),
-                  () -> List.of(event -> ""),
-                  () -> context.getBeanProvider(CacheManager.class)));
+      context.registerBean(ClusterEventPublisher.class, () -> event -> "");
+      context.registerBean(ApplicationAvailabilityBean.class);
+      context.registerBean(ApplicationArguments.class, () -> new DefaultApplicationArguments());
+      CacheSharing.enable(context);
       context.registerBean("cacheManager", CacheManager.class, managers);
       for (var name : List.of("first", "second")) {
         var source = new DriverManagerDataSource("jdbc:h2:mem:");
         context.registerBean(
             name, PlatformTransactionManager.class, () -> new DataSourceTransactionManager(source));
       }
-      context.register(Caching.class, Prices.class);
+      context.register(Caching.class, Prices.class, Job.class);
       context.addApplicationListener(event -> {
         if (event instanceof CacheClearedEvent clear) {
           cleared.add(clear.getCacheName() + " " + clear.getCause());
         }
       });
       context.refresh();
+    }
+
+    /** Runs code in a {@code @Scheduled} method, as Spring's scheduler does. */
+    void scheduled(Runnable code) {
+      context.getBean(Job.class).code = code;
+      var tasks = context.getBean(ScheduledTaskHolder.class).getScheduledTasks();
+      tasks.forEach(task -> task.getTask().getRunnable().run());
+    }
+
+    void onCacheCleared(Consumer<String> listener) {
+      context.addApplicationListener(new ClearListener(listener));
+    }
+
+    private void endStartup() {
+      AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
     }
 
     Memberlist memberlist() {
@@ -191,6 +222,15 @@ final class CachingShop implements AutoCloseable {
     }
   }
 
+  private record ClearListener(Consumer<String> ofCache)
+      implements ApplicationListener<CacheClearedEvent> {
+
+    @Override
+    public void onApplicationEvent(CacheClearedEvent event) {
+      ofCache.accept(event.getCacheName());
+    }
+  }
+
   final VirtualCluster cluster;
   final Map<String, String> database = new ConcurrentHashMap<>();
   final AtomicInteger loads = new AtomicInteger();
@@ -210,15 +250,28 @@ final class CachingShop implements AutoCloseable {
   }
 
   Instance start() {
-    return start(instance -> {});
+    return start(_ -> {}, _ -> {});
   }
 
-  Instance start(Consumer<Instance> beforeItsNodeStarts) {
+  /** Starts an instance that serves requests before its node starts. */
+  Instance start(Consumer<Instance> requests) {
+    return start(
+        instance -> {
+          instance.endStartup();
+          requests.accept(instance);
+        },
+        _ -> {});
+  }
+
+  /** Starts an instance whose startup has code before and after the start of its node. */
+  Instance start(Consumer<Instance> beforeItsNodeStarts, Consumer<Instance> runner) {
     var instance = new Instance();
     all.add(instance);
     beforeItsNodeStarts.accept(instance);
     instance.node.restart();
     settle();
+    runner.accept(instance);
+    instance.endStartup();
     return instance;
   }
 
