@@ -2,6 +2,7 @@ package io.memberlist.internal.channel;
 
 import io.memberlist.Node;
 import io.memberlist.NodeState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -40,13 +41,26 @@ final class DepartureGaps {
       tell(handlerQueues, member, "it has been declared dead, perhaps before it could send any");
     } else if (!handlerQueues.isEmpty()) {
       long now = session.host.uptime();
-      Runnable check =
-          () -> {
-            if (session.outOfTouchAt() > now - CATCH_UP_NANOS) {
-              tell(handlerQueues, member, "it has left while this node was paused or out of reach");
-            }
-          };
-      session.host.scheduleAt(now + FIND_OUT_NANOS, check);
+      session.host.scheduleAt(
+          now + FIND_OUT_NANOS, () -> left(member, now, handlerQueues, session));
+    }
+  }
+
+  /**
+   * Decides about a leave, once this node has had time to find out whether it was absent. A member
+   * that stops cleanly begins links after its leave, and those tell what was lost. If the name is
+   * in use again, however, a link may be its successor's.
+   */
+  private static void left(
+      Node member, long leftAt, List<HandlerQueue> withoutLinkThen, ChannelSession session) {
+    if (session.outOfTouchAt() > leftAt - CATCH_UP_NANOS) {
+      boolean replaced =
+          session.host.node(member.name()).filter(it -> it.state() != NodeState.LEFT).isPresent();
+      var handlerQueues = new ArrayList<>(withoutLinkThen);
+      if (!replaced) {
+        handlerQueues.retainAll(withoutLink(member.name(), 0, session));
+      }
+      tell(handlerQueues, member, "it has left while this node was paused or out of reach");
     }
   }
 

@@ -201,6 +201,36 @@ class FailureTest {
     assertThat(b.heard).containsExactly("a:x");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void norIfItsFirstLinkComesAfterItsLeaveUnlessItIsThenKilled(boolean killed) {
+    b.session.outOfTouch();
+    network.runSeconds(3);
+
+    b.learn("a", LEFT);
+    a.learn("a", LEFT);
+    network.runSeconds(0.5);
+    if (killed) {
+      a.kill();
+    } else {
+      a.stop();
+    }
+    network.runSeconds(120);
+
+    assertThat(b.heard).isEqualTo(killed ? List.of("a!SENDER_FAILED") : List.of());
+  }
+
+  @Test
+  void theLinkOfASuccessorDoesNotVouchForAMemberThatLeftDuringAnAbsence() {
+    b.session.outOfTouch();
+    b.learn("a", LEFT);
+
+    network.join("a").send("x");
+    network.runSeconds(30);
+
+    assertThat(b.heard).containsExactly("a:x", "a!SENDER_FAILED");
+  }
+
   @Test
   void aLeaveAndTheFailureOfAMemberWithoutChannelsAreNoGap() {
     var go = network.join("go");
