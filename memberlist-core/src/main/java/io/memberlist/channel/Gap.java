@@ -22,8 +22,9 @@ public record Gap(String sender, Cause cause) {
     /** Messages arrived while this node did not have the channel open. */
     NOT_OPEN,
     /**
-     * This node was stopped for a while, and has been started again. It also stands for all further
-     * gaps while 4,096 wait for the handler.
+     * This node was stopped for a while, and has been started again. Or it has caught an {@code
+     * Error}, as in a full heap, and no other for two seconds. A scheduled task may have been lost
+     * too. It also stands for all further gaps while 4,096 wait for the handler.
      */
     RESTARTED
   }

@@ -39,6 +39,7 @@ public final class ChannelSession {
   final Map<String, HandlerQueue> handlerQueues = new ConcurrentHashMap<>();
   private final Map<String, OpenChannel> channels = new ConcurrentSkipListMap<>();
   private final RestartCheck restarts = new RestartCheck(this);
+  private final ErrorGaps errors = new ErrorGaps(this);
   private @Nullable SessionIds ids;
   private long id;
   private volatile @Nullable Pings pings;
@@ -143,7 +144,7 @@ public final class ChannelSession {
    * returns whether any work is due.
    */
   public boolean checkPulses() {
-    boolean anyDue = false;
+    boolean anyDue = errors.reportIfQuiet();
     for (var pulse : pulses()) {
       anyDue |= pulse.check();
     }
@@ -151,6 +152,11 @@ public final class ChannelSession {
       anyDue |= handlerQueue.replaceLostWorker();
     }
     return anyDue;
+  }
+
+  /** Notes that the node has caught an error, which may have lost any message or timer. */
+  public void caught(Error error) {
+    errors.caught(error);
   }
 
   /** Returns a problem for the send loop and for each recurring timer that has stopped running. */

@@ -9,15 +9,19 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the timers that are not the protocol's own, on one thread. Actions must not block. */
 final class Deadlines {
 
   private final ScheduledThreadPoolExecutor executor;
+  private final Consumer<Error> watcher;
   private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
 
-  Deadlines(String node) {
+  /** Creates the timer. {@code watcher} hears of each {@code Error} of an action. */
+  Deadlines(String node, Consumer<Error> watcher) {
+    this.watcher = watcher;
     executor =
         new ScheduledThreadPoolExecutor(
             1,
@@ -43,7 +47,8 @@ final class Deadlines {
    */
   @Nullable Future<?> scheduleAt(long nanos, Runnable action) {
     try {
-      return executor.schedule(action, nanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      return executor.schedule(
+          () -> Guard.watch(action, watcher), nanos - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException _) {
       return null;
     }

@@ -102,7 +102,7 @@ final class ThreadedSession implements Session {
     this.onFailure = onFailure;
     runtime =
         new ThreadedRuntime(
-            config, configuredPort, transport, new ClusterAdapter(), this::selfCheck);
+            config, configuredPort, transport, new ClusterAdapter(), this::selfCheck, this::caught);
     logs = runtime.logs();
     localNode = new LocalNode(runtime, config, meta, measurements);
     protocolThread = essentialThread("core", () -> runtime.loop.run(localNode.runner()));
@@ -125,8 +125,14 @@ final class ThreadedSession implements Session {
     // Linked here, once, because the threads would race to link them as they start.
     BooleanSupplier isClosing = this::isClosing;
     Consumer<Throwable> fail = this::fail;
+    Consumer<Error> caught = this::caught;
+    Runnable watched = () -> Guard.watch(body, caught);
     return Guard.newDaemonThread(
-        localNode.config().name(), role, () -> Guard.runEssential(body, isClosing, fail));
+        localNode.config().name(), role, () -> Guard.runEssential(watched, isClosing, fail));
+  }
+
+  private void caught(Error error) {
+    localNode.caught(error);
   }
 
   /**
@@ -225,7 +231,12 @@ final class ThreadedSession implements Session {
         if (watchdog.isProtocolStalled(receivedNanos)) {
           runtime.selfChecks.checkNow();
         }
-        localNode.receive(buffer, offset, length, Addresses.of(from), receivedNanos);
+        try {
+          localNode.receive(buffer, offset, length, Addresses.of(from), receivedNanos);
+        } catch (Error e) { // The transport's thread is not watched.
+          caught(e);
+          throw e;
+        }
         if (AsyncLog.hasUnreportedShortage()) {
           runtime.selfChecks.checkSoon(); // A quiet node would not check itself otherwise.
         }

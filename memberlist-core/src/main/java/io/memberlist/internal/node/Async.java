@@ -20,6 +20,7 @@ final class Async {
     try {
       return operation.call();
     } catch (Throwable e) {
+      Guard.tellWatcher(e);
       return CompletableFuture.failedFuture(e);
     }
   }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("sockets")
 class StandingStreamsTest {
 
-  private final Deadlines deadlines = new Deadlines("a");
+  private final Deadlines deadlines = new Deadlines("a", _ -> {});
   private StandingStreams streams = new StandingStreams(deadlines, Duration.ofDays(1));
 
   @AfterEach

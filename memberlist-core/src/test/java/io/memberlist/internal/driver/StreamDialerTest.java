@@ -46,7 +46,7 @@ class StreamDialerTest {
       NetTransport.factory()
           .create(new TransportFactory.Context("a", "127.0.0.1", 0, new Statistics()));
   private final ThreadedRuntime runtime =
-      new ThreadedRuntime(Nodes.config("a").build(), 0, transport, null, () -> false);
+      new ThreadedRuntime(Nodes.config("a").build(), 0, transport, null, () -> false, _ -> {});
   private final AtomicInteger open = new AtomicInteger();
   private final AtomicInteger requests = new AtomicInteger();
   private volatile Handshake handshake = Handshake.ANSWERED;

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class StreamThreadsTest {
 
   private final List<Thread> created = new CopyOnWriteArrayList<>();
-  private final StreamThreads workers = new StreamThreads("a", this::create, Duration.ofNanos(1));
+  private final StreamThreads workers =
+      new StreamThreads("a", this::create, _ -> {}, Duration.ofNanos(1));
 
   private Thread create(Runnable body) {
     var thread = new Thread(body);

@@ -7,6 +7,7 @@ import io.memberlist.internal.codec.NonceSource;
 import io.memberlist.internal.core.MemberEvent;
 import io.memberlist.internal.core.Protocol;
 import io.memberlist.internal.core.ProtocolState;
+import io.memberlist.internal.guard.Guard;
 import io.memberlist.internal.log.Logs;
 import io.memberlist.internal.net.Resolver;
 import io.memberlist.internal.node.Addresses;
@@ -229,7 +230,9 @@ final class SimRuntime implements NodeRuntime {
   public void execute(Runnable task) {
     world.lock();
     try {
-      world.clock().at(world.clock().now(), () -> input(task));
+      world
+          .clock()
+          .at(world.clock().now(), () -> input(() -> Guard.watch(task, localNode::caught)));
     } finally {
       world.unlock();
     }

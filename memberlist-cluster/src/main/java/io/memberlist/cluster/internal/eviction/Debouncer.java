@@ -23,6 +23,8 @@ final class Debouncer<T> {
   /** The pending requests by cache. A cache has an entry, possibly empty, while its timer runs. */
   private final Map<String, List<T>> waiting = new HashMap<>();
 
+  private final Map<String, Channel.Timer> timers = new HashMap<>();
+
   Debouncer(Channel channel, Duration gather, Duration rest, BiConsumer<String, List<T>> action) {
     this.channel = channel;
     this.gather = gather;
@@ -36,16 +38,24 @@ final class Debouncer<T> {
     if (idle && gather.isZero()) {
       run(cache);
     } else if (idle) {
-      channel.schedule(gather, () -> run(cache));
+      schedule(cache, gather);
     }
   }
 
-  /** Schedules the timers again after a restart, because a node drops its timers when it stops. */
+  /** Sets the timers anew. A node drops them when it stops, and an error may have lost some. */
   void restart() {
-    waiting.keySet().forEach(cache -> channel.schedule(gather, () -> run(cache)));
+    waiting.keySet().forEach(cache -> schedule(cache, gather));
+  }
+
+  private void schedule(String cache, Duration delay) {
+    var replaced = timers.put(cache, channel.schedule(delay, () -> run(cache)));
+    if (replaced != null) {
+      replaced.cancel();
+    }
   }
 
   private void run(String cache) {
+    timers.remove(cache);
     var reasons = waiting.remove(cache);
     if (reasons == null || reasons.isEmpty()) {
       return;
@@ -54,7 +64,7 @@ final class Debouncer<T> {
     try {
       action.accept(cache, reasons);
     } finally {
-      channel.schedule(rest, () -> run(cache));
+      schedule(cache, rest);
     }
   }
 }

@@ -50,7 +50,7 @@ final class EvictionQueue {
     }
   }
 
-  /** Catches up after a restart, because a node drops its tasks and timers when it stops. */
+  /** Catches up with the tasks and timers that a stop or an error may have lost. */
   void restart() {
     clearIfDue();
     searches.restart();

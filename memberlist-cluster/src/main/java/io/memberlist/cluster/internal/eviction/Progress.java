@@ -74,6 +74,9 @@ final class Progress {
   synchronized void missed(Gap gap) {
     gaps.add(gap);
     runs.forEach((source, run) -> run.connected &= !concerns(gap, source.sender));
+    if (gap.cause() == Gap.Cause.RESTARTED) {
+      runs.values().forEach(run -> run.unapplied.clear()); // An error may have lost some for good.
+    }
   }
 
   /** Records that the caches have been cleared, which makes up for all message loss so far. */
