@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.cache;
 
 import io.memberlist.spring.internal.beans.BeanClasses;
 import io.memberlist.spring.internal.cache.hibernate.SecondLevel;
+import io.memberlist.spring.internal.cache.shared.AnnotatedCaches;
 import io.memberlist.spring.internal.cache.shared.CacheNames;
 import io.memberlist.spring.internal.cache.shared.SharedCaches;
 import io.memberlist.spring.internal.cache.stores.Store;
@@ -56,7 +57,7 @@ final class JCacheUsers {
     }
     if (!managersOfShared.isEmpty()) {
       withoutOtherUser.addAll(managersOfShared.keySet());
-      withoutOtherUser.removeAll(CacheNames.annotated(beans));
+      withoutOtherUser.removeAll(AnnotatedCaches.names(beans));
       withoutOtherUser.removeAll(SecondLevel.regions(beans));
       for (var name : beans.getBeanDefinitionNames()) {
         check(name, beans.containsSingleton(name) ? beans.getSingleton(name) : null);

@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.cache;
 
 import io.memberlist.spring.internal.cache.hibernate.SecondLevel;
+import io.memberlist.spring.internal.cache.shared.AnnotatedCaches;
 import io.memberlist.spring.internal.cache.shared.CacheNames;
 import io.memberlist.spring.internal.cache.shared.SharedCaches;
 import io.memberlist.spring.internal.cache.stores.CacheManagers;
@@ -35,7 +36,7 @@ public final class UnsharedCaches {
     var names = new TreeSet<>(managers.names());
     names.removeIf(name -> managers.cachesNamed(name).stream().noneMatch(managers::isLocal));
     if (!managers.all().isEmpty() && managers.all().stream().allMatch(Stores::createsLocalCaches)) {
-      names.addAll(CacheNames.annotated(beans));
+      names.addAll(AnnotatedCaches.names(beans));
     }
     for (var evictions : singletons(beans, CacheEvictions.class)) {
       names.removeIf(evictions::selects);

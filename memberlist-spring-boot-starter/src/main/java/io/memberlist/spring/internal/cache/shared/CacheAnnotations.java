@@ -1,14 +1,16 @@
 package io.memberlist.spring.internal.cache.shared;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.memberlist.spring.internal.cache.proxies.Intercepted;
 import io.memberlist.spring.internal.cache.proxies.Proxies;
+import io.memberlist.spring.internal.cache.shared.AnnotatedCaches.Use;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.PropertyAccessorFactory;
@@ -131,16 +133,17 @@ public final class CacheAnnotations {
     var usual = intercept(original);
     var operations = new Operations(Objects.requireNonNull(aspect.getCacheOperationSource()));
     if (beans instanceof ConfigurableListableBeanFactory all) {
-      caches.reloads().annotated(CacheNames.loaded(operations.source, all, _ -> true));
+      var loading = AnnotatedCaches.of(aspect, all).stream().filter(Use::loads).toList();
+      caches.reloads().annotated(loading.stream().map(Use::cache).collect(toSet()));
       if (original instanceof SimpleCacheResolver simple && caches.sharesAllLocal()) {
-        Predicate<CacheOperation> usesIt =
-            it -> it.getCacheManager().isEmpty() && it.getCacheResolver().isEmpty();
         caches
             .unknownKinds()
             .probe(
                 simple.getCacheManager(),
                 () ->
-                    CacheNames.loaded(operations.source, all, usesIt).stream()
+                    loading.stream()
+                        .filter(it -> "".equals(it.manager()))
+                        .map(Use::cache)
                         .filter(caches::selects));
       }
     }
