@@ -4,8 +4,10 @@ import static io.memberlist.cluster.internal.eviction.Eviction.NO_DIGEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.management.ThreadMXBean;
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.KeyText;
+import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +15,9 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
@@ -44,6 +49,47 @@ class SharedCachesTest {
     new LiveCaches(caches).clear("prices");
     assertThat(prices.get("rum")).isNull();
     assertThat(caches.existing()).containsExactly("prices");
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aCacheThatIsCreatedWhileItsEvictionArrivesIsNotSaidToBeIgnored(CapturedOutput output) {
+    var caches = new SharedCaches(Set.of(), Set.of(), (_, _) -> {});
+    var manager =
+        new ConcurrentMapCacheManager() {
+          @Override
+          public Collection<String> getCacheNames() {
+            var before = Set.copyOf(super.getCacheNames());
+            getCache("prices");
+            return before;
+          }
+        };
+    caches.add(manager);
+    var live = new LiveCaches(caches);
+
+    live.accepts("prices");
+
+    assertThat(output).doesNotContain("ignores");
+    assertThat(live.accepts("prices")).isTrue();
+  }
+
+  @Test
+  void aReceivedEvictionAllocatesLittle() {
+    var caches = new SharedCaches(Set.of(), Set.of(), (_, _) -> {});
+    var manager = (CacheManager) caches.intercept(new ConcurrentMapCacheManager(), "bean");
+    manager.getCache("prices").put("tea", 1);
+    var live = new LiveCaches(caches);
+    var key = new KeyText("text", "tea");
+    live.evict("prices", key);
+    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    int evictions = 10_000;
+
+    long before = threads.getCurrentThreadAllocatedBytes();
+    for (int i = 0; i < evictions; i++) {
+      live.evict("prices", key);
+    }
+
+    assertThat((threads.getCurrentThreadAllocatedBytes() - before) / evictions).isLessThan(1_600);
   }
 
   @Test
