@@ -34,14 +34,24 @@ import org.springframework.util.ReflectionUtils;
  *
  * <ol>
  *   <li>A bean that keeps such a cache in a field uses it.
- *   <li>A bean that keeps its manager may only pass that on. It counts as using the caches that
- *       have no other user: those that no annotation and no region of Hibernate names.
+ *   <li>A bean that keeps its manager uses all its caches if its class removes or replaces entries,
+ *       and names no cache that is left out.
+ *   <li>It uses none if its class only reads. Nor does Bucket4j's, once some cache is left out: it
+ *       uses only the one that holds its buckets.
+ *   <li>Any other may only pass the manager on. It counts as using the caches that have no other
+ *       user: those that no annotation and no region of Hibernate names.
  * </ol>
  */
 final class JCacheUsers {
 
+  private static final List<String> BUCKET4J =
+      List.of("com.giffing.bucket4j.", "io.github.bucket4j.");
+
   private final Map<String, javax.cache.CacheManager> managersOfShared = new TreeMap<>();
   private final Set<String> withoutOtherUser = new TreeSet<>();
+  private final Set<String> leftOut;
+  private final CacheNames excluded;
+  private final Map<Class<?>, Set<String>> reached = new ConcurrentHashMap<>();
   private final Map<Class<?>, Collection<Field>> fields = new ConcurrentHashMap<>();
   private final ConfigurableListableBeanFactory beans;
 
@@ -55,6 +65,9 @@ final class JCacheUsers {
         }
       }
     }
+    excluded = caches.excluded();
+    leftOut = caches.managers().names();
+    leftOut.removeIf(caches::isShared);
     if (!managersOfShared.isEmpty()) {
       withoutOtherUser.addAll(managersOfShared.keySet());
       withoutOtherUser.removeAll(AnnotatedCaches.names(beans));
@@ -74,14 +87,18 @@ final class JCacheUsers {
     }
     var target = proxy == null ? null : AopProxyUtils.getSingletonTarget(proxy);
     var bean = target != null ? target : proxy;
-    for (var field : fieldsOf(bean, name)) {
+    var type = classOf(bean, name);
+    if (type == null) {
+      return;
+    }
+    for (var field : fieldsOf(type)) {
       var value =
           bean != null && field.trySetAccessible() ? ReflectionUtils.getField(field, bean) : null;
       var used =
           !(value instanceof javax.cache.CacheManager)
                   && mentions(ResolvableType.forField(field), javax.cache.CacheManager.class, 2)
-              ? withoutOtherUser
-              : usedThrough(value);
+              ? reachedBy(type)
+              : usedThrough(value, type);
       if (!used.isEmpty()) {
         throw new IllegalStateException(
             ("The bean '%s' keeps %s, through which it can change the caches %s without an eviction"
@@ -92,17 +109,45 @@ final class JCacheUsers {
     }
   }
 
-  private Collection<Field> fieldsOf(@Nullable Object bean, String name) {
+  /** Returns the shared caches that a class counts as using if it keeps their manager. */
+  private Set<String> reachedBy(Class<?> keeper) {
+    return reached.computeIfAbsent(
+        ClassUtils.getUserClass(keeper),
+        type -> {
+          if (!leftOut.isEmpty() && BUCKET4J.stream().anyMatch(type.getName()::startsWith)) {
+            return Set.of();
+          }
+          var calls = new JCacheCalls(type);
+          if (calls.removes() && calls.texts().stream().noneMatch(this::isLeftOut)) {
+            return managersOfShared.keySet();
+          }
+          return calls.onlyReads() ? Set.of() : withoutOtherUser;
+        });
+  }
+
+  /** An excluded cache need not exist yet. */
+  private boolean isLeftOut(String cache) {
+    return leftOut.contains(cache) || excluded.contains(cache);
+  }
+
+  private @Nullable Class<?> classOf(@Nullable Object bean, String name) {
     try {
-      var type = bean != null ? bean.getClass() : BeanClasses.of(beans, name);
-      return type == null ? List.of() : fields.computeIfAbsent(type, JCacheUsers::fieldsOf);
+      return bean != null ? bean.getClass() : BeanClasses.of(beans, name);
+    } catch (RuntimeException | LinkageError _) {
+      return null; // The class is absent.
+    }
+  }
+
+  private Collection<Field> fieldsOf(Class<?> type) {
+    try {
+      return fields.computeIfAbsent(type, JCacheUsers::findFields);
     } catch (RuntimeException | LinkageError _) {
       return List.of(); // The class names one that is absent, as optional configurations do.
     }
   }
 
   /** Lambdas and Spring's own types only pass on what they keep. */
-  private static Collection<Field> fieldsOf(Class<?> type) {
+  private static Collection<Field> findFields(Class<?> type) {
     var fields = new ArrayList<Field>();
     if (!type.isHidden() && !isAdapter(type)) {
       ReflectionUtils.doWithFields(
@@ -136,14 +181,15 @@ final class JCacheUsers {
             && Arrays.stream(type.getGenerics()).anyMatch(it -> mentions(it, role, depth - 1)));
   }
 
-  private List<String> usedThrough(@Nullable Object value) {
+  private List<String> usedThrough(@Nullable Object value, Class<?> keeper) {
     return switch (value) {
       case javax.cache.Cache<?, ?> cache when isOf(cache.getCacheManager(), cache.getName()) ->
           List.of(cache.getName());
       case javax.cache.CacheManager manager ->
-          withoutOtherUser.stream().filter(name -> isOf(manager, name)).toList();
-      case Map<?, ?> map -> usedThrough(map.values());
-      case Collection<?> all -> all.stream().flatMap(it -> usedThrough(it).stream()).toList();
+          reachedBy(keeper).stream().filter(name -> isOf(manager, name)).toList();
+      case Map<?, ?> map -> usedThrough(map.values(), keeper);
+      case Collection<?> all ->
+          all.stream().flatMap(it -> usedThrough(it, keeper).stream()).toList();
       case null, default -> List.of();
     };
   }
