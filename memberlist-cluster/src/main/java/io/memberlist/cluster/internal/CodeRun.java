@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a listener or scheduled method on the calling thread. It says which instances run that
- * code, and so whether what it puts into a cache is news to the others.
+ * code, and so whether its puts and clears of a cache are news to the others.
  */
 public final class CodeRun implements AutoCloseable {
 
@@ -13,10 +13,20 @@ public final class CodeRun implements AutoCloseable {
   public enum Runners {
     /** Only this one, as for a request. */
     ONE,
-    /** Perhaps all, as for a scheduled method, which may have claimed its work for one instance. */
+    /**
+     * Those that were given the work, as for a listener that has asked whether a key is its own, or
+     * whose event was addressed to it.
+     */
     SOME,
+    /** Perhaps all, as for a scheduled method, which may have claimed its work in a database. */
+    PERHAPS_ALL,
     /** Certainly all, as for a listener of a cluster event. */
-    ALL
+    ALL;
+
+    /** Returns whether each other instance may be doing the same work for itself. */
+    public boolean mayBeAll() {
+      return this == PERHAPS_ALL || this == ALL;
+    }
   }
 
   private static final ThreadLocal<@Nullable CodeRun> CURRENT = new ThreadLocal<>();
@@ -46,7 +56,7 @@ public final class CodeRun implements AutoCloseable {
   /** Notes that the calling code has asked whether some work is for this instance. */
   public static void askedForWork() {
     var run = CURRENT.get();
-    if (run != null && run.runners == Runners.ALL) {
+    if (run != null && run.runners.mayBeAll()) {
       run.runners = Runners.SOME;
     }
   }

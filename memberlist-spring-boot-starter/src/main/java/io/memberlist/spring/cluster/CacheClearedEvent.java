@@ -9,6 +9,9 @@ import org.springframework.context.ApplicationEvent;
  * listener can load the cache again. Listeners run one at a time on a thread of their own, so a
  * slow one delays neither evictions nor cluster events.
  *
+ * <p>Without such a listener, a failure spares the caches that are not known to load a missing
+ * entry again. <b>With one, it clears all shared caches</b>, so fill each of those tables again.
+ *
  * <p>It is also published with {@link Gap.Cause#NOT_OPEN} if a cache with a loader held entries
  * when the node started, and with {@link Gap.Cause#DROPPED} if another instance has evicted more
  * keys than it could keep. It is not published for a clear that the application asks for, here or

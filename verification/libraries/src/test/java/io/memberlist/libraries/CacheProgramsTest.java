@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.memberlist.cluster.internal.CodeRun;
 import io.memberlist.libraries.CacheTrio.Account;
 import io.memberlist.libraries.CacheTrio.Outcome;
+import io.memberlist.libraries.CachingShop.Instance;
 import io.memberlist.libraries.CachingShop.Kind;
 import java.io.Serializable;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 
 /**
  * The ordinary programs that use a shared cache, with the loads, hits and stale reads that each
@@ -549,7 +551,51 @@ class CacheProgramsTest {
               t.each(3, i -> t.cache(i, "users").put("ann", t.row("ann")));
               t.crash();
               t.each(1, _ -> t.aside(0, "bob"));
+              assertThat(t.on(1).cleared).containsOnlyOnce("users SENDER_FAILED");
               t.each(2, i -> t.aside(i, "ann"));
+            }),
+        right(
+            "a table and a crash",
+            new Outcome(0, 4, 0),
+            t -> {
+              t.each(3, i -> t.replace(i, early -> fillIfAbsent(early.cache("countries"), "NZ")));
+              t.each(3, i -> fill(t.cache(i, "countries"), "one-time code " + i));
+              t.crash();
+              t.each(2, i -> t.table(i, "NZ"));
+              t.each(2, i -> t.table(i, "one-time code " + i));
+              assertThat(t.on(0).cleared).noneMatch(it -> it.startsWith("countries"));
+            }),
+        right(
+            "a table whose instance is cut off, and later restarts its node",
+            new Outcome(0, 1, 0),
+            t -> {
+              fill(t.cache(0, "countries"), "NZ");
+              t.on(0).node.pause(Duration.ofMinutes(10));
+              t.shop.cluster.advance(Duration.ofMinutes(11));
+              t.on(0).memberlist().shutdown();
+              t.each(1, _ -> t.on(0).node.restart());
+              t.table(0, "NZ");
+            }),
+        right(
+            "a load on two threads that a crash overlaps",
+            new Outcome(1, 0, 0),
+            t -> {
+              t.cache(0, "users").get("ann");
+              var old = t.row("ann");
+              t.revoke("ann");
+              t.on(2).node.kill();
+              t.shop.cluster.advance(Duration.ofSeconds(20));
+              onAnotherThread(() -> t.cache(0, "users").put("ann", old));
+              t.reactively(0, "ann");
+            }),
+        limit(
+            "a table whose eviction a crash has lost",
+            "it is stale as without the starter: listen for CacheClearedEvent",
+            new Outcome(0, 2, 2),
+            t -> {
+              t.each(3, i -> t.cache(i, "countries").put("ann", t.row("ann")));
+              t.crash();
+              t.each(2, i -> t.table(i, "ann"));
             }),
         right(
             "a table that a listener of CacheClearedEvent fills again without a deleted row",
@@ -570,6 +616,95 @@ class CacheProgramsTest {
   /** Code that every instance may run calls {@code clear()}, and then {@code put}. */
   private static Stream<Program> programsThatClear() {
     return Stream.of(
+        right(
+            "a table that a scheduled method reloads",
+            new Outcome(0, 3, 0),
+            t -> {
+              t.each(6, i -> t.scheduled(i, () -> reload(t.cache(i, "countries"))));
+              t.each(3, i -> t.table(i, "NZ"));
+            }),
+        right(
+            "the same in a transaction",
+            new Outcome(0, 3, 0),
+            t -> {
+              t.each(
+                  3,
+                  i ->
+                      t.scheduled(
+                          i, () -> t.inTransaction(i, () -> reload(t.cache(i, "countries")))));
+              t.each(3, i -> t.table(i, "NZ"));
+            }),
+        right(
+            "a table that a listener invalidates and fills",
+            new Outcome(0, 3, 0),
+            t -> {
+              t.each(
+                  3,
+                  i ->
+                      listener(() -> {
+                        t.cache(i, "countries").invalidate();
+                        fill(t.cache(i, "countries"), "NZ");
+                      }));
+              t.each(3, i -> t.table(i, "NZ"));
+            }),
+        right(
+            "a table that a bean and a runner reload, in a rollout",
+            new Outcome(0, 3, 0),
+            t -> {
+              Consumer<Instance> reload = it -> reload(it.cache("countries"));
+              t.each(3, i -> t.replace(i, reload, reload));
+              t.each(3, i -> t.table(i, "NZ"));
+            }),
+        right(
+            "a runner that resets all caches, and fills a table",
+            new Outcome(3, 3, 0),
+            t -> {
+              t.each(3, i -> fill(t.cache(i, "countries"), "NZ"));
+              t.each(2, i -> t.aside(i + 1, "ann"));
+              t.revoke("ann");
+              t.replace(
+                  0,
+                  _ -> {},
+                  it -> {
+                    it.context.getBean(CacheManager.class).resetCaches();
+                    fill(it.cache("countries"), "NZ");
+                  });
+              t.each(3, i -> t.table(i, "NZ"));
+              t.aside(1, "ann");
+            }),
+        right(
+            "an importer whose transaction is still open at the first miss",
+            new Outcome(2, 0, 0),
+            t -> {
+              Runnable clearAndChange =
+                  () -> {
+                    t.cache(0, "users").clear();
+                    onAnotherThread(() -> t.each(1, _ -> t.aside(1, "bob")));
+                    onAnotherThread(() -> t.cache(1, "users").putIfAbsent("ann", t.row("ann")));
+                    t.revoke("ann");
+                  };
+              t.each(1, _ -> t.scheduled(0, () -> t.inTransaction(0, clearAndChange)));
+              t.aside(1, "ann");
+            }),
+        right(
+            "a loop over getCacheNames() on an instance that has never read",
+            new Outcome(4, 0, 0),
+            t -> {
+              t.each(2, i -> t.find(i + 1, "ann"));
+              t.revoke("ann");
+              var manager = t.on(0).context.getBean(CacheManager.class);
+              t.each(1, _ -> manager.getCacheNames().forEach(it -> manager.getCache(it).clear()));
+              t.each(2, i -> t.find(i + 1, "ann"));
+            }),
+        limit(
+            "a scheduled method that has claimed its work, and clears a table",
+            "it looks like a reload: use @RunOnCoordinator, or evict",
+            new Outcome(0, 1, 0),
+            t -> {
+              t.each(3, i -> fill(t.cache(i, "countries"), "NZ"));
+              t.each(1, _ -> t.scheduled(0, () -> t.cache(0, "countries").clear()));
+              t.table(1, "NZ");
+            }),
         right(
             "a scheduled method that clears and warms if it is the coordinator",
             new Outcome(0, 1, 0),
@@ -651,6 +786,11 @@ class CacheProgramsTest {
 
   private static void fill(Cache table, String... keys) {
     Stream.of(keys).forEach(key -> table.put(key, "name of " + key));
+  }
+
+  private static void reload(Cache table) {
+    table.clear();
+    fill(table, "NZ");
   }
 
   private static void fillIfAbsent(Cache table, String key) {

@@ -1,5 +1,6 @@
 package io.memberlist.cluster.internal.eviction;
 
+import io.memberlist.channel.Gap;
 import java.util.List;
 import java.util.Set;
 
@@ -32,6 +33,16 @@ public interface LocalCaches {
 
   /** Removes all entries of a cache. */
   void clear(String cache);
+
+  /**
+   * Clears a cache that may have missed evictions, unless nothing would load its entries again.
+   *
+   * @return false if the cache was spared
+   */
+  default boolean dropCopies(String cache, Gap.Cause cause, String reason) {
+    clear(cache);
+    return true;
+  }
 
   /**
    * Removes an entry, if that is possible in constant time.

@@ -16,6 +16,9 @@
  *       Rule 1 applies when one side declares the other dead, but the other may evict after that.
  * </ol>
  *
+ * <p>{@code LocalCaches.dropCopies} makes these clears, and spares a cache that nothing would fill
+ * again.
+ *
  * <p>Two more rules keep the order:
  *
  * <ol start="4">

@@ -37,6 +37,7 @@ final class CacheBeans {
       "org.springframework.test.context.bean.override.internalBeanOverrideRegistry";
 
   private final SharedCaches caches;
+  private final DeclaredManagers declared;
 
   /** The early references handed out to resolve circular dependencies, by bean name. */
   private final Map<String, Object> early = new ConcurrentHashMap<>();
@@ -47,7 +48,8 @@ final class CacheBeans {
   private @Nullable ConfigurableListableBeanFactory beans;
   private @Nullable ConfigurableApplicationContext context;
 
-  CacheBeans(SharedCaches caches) {
+  CacheBeans(SharedCaches caches, DeclaredManagers declared) {
+    this.declared = declared;
     this.caches = caches;
   }
 
@@ -117,6 +119,9 @@ final class CacheBeans {
   private Object proxy(Object bean, String name) {
     if (bean instanceof CacheResolver resolver) {
       caches.addManagerOf(resolver);
+    }
+    if (bean instanceof CacheManager manager && beans != null && declared.isLocal(name, beans)) {
+      caches.managers().addLocal(manager);
     }
     var proxy = caches.intercept(bean, name);
     if (proxy == bean) {

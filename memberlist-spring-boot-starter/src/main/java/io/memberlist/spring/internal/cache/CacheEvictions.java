@@ -7,7 +7,9 @@ import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.EvictionChannel;
 import io.memberlist.cluster.internal.eviction.EvictionSender;
 import io.memberlist.cluster.internal.eviction.Reloading;
+import io.memberlist.spring.cluster.CacheClearedEvent;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.internal.beans.Listeners;
 import io.memberlist.spring.internal.cache.hibernate.SecondLevel;
 import io.memberlist.spring.internal.cache.shared.CacheAnnotations;
 import io.memberlist.spring.internal.cache.shared.CacheNames;
@@ -16,7 +18,6 @@ import io.memberlist.spring.internal.cache.shared.SharedCache;
 import io.memberlist.spring.internal.cache.shared.SharedCaches;
 import io.memberlist.spring.internal.cache.stores.Stores;
 import io.memberlist.spring.internal.config.MockedNodes;
-import io.memberlist.spring.internal.config.NameLists;
 import io.memberlist.spring.internal.events.ClusterEventCounts;
 import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
 import io.memberlist.spring.internal.events.ClusterEvents;
@@ -52,7 +53,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.context.ApplicationEventPublisher;
@@ -85,7 +85,7 @@ public final class CacheEvictions
 
   private final Supplier<List<ClusterEventPublisher>> publishers;
   private final Supplier<Iterable<CacheManager>> managers;
-  private final List<String> sharedStoreManagers;
+  private final DeclaredManagers declared;
   private final SharedCaches caches;
   private final LiveCaches liveCaches;
   private final CacheAnnotations annotations;
@@ -128,25 +128,31 @@ public final class CacheEvictions
       Set<String> sharedStoreManagers,
       Supplier<List<ClusterEventPublisher>> publishers,
       Supplier<Iterable<CacheManager>> managers) {
-    this(names, excluded, sharedStoreManagers, publishers, managers, new EvictionSender());
+    this(
+        names,
+        excluded,
+        DeclaredManagers.of(Set.of(), sharedStoreManagers),
+        publishers,
+        managers,
+        new EvictionSender());
   }
 
   CacheEvictions(
       Set<String> names,
       Set<String> excluded,
-      Set<String> sharedStoreManagers,
+      DeclaredManagers declared,
       Supplier<List<ClusterEventPublisher>> publishers,
       Supplier<Iterable<CacheManager>> managers,
       EvictionSender outbox) {
     this.outbox = outbox;
-    this.sharedStoreManagers = NameLists.words(sharedStoreManagers);
+    this.declared = declared;
     this.publishers = publishers;
     this.managers = managers;
     this.caches = new SharedCaches(names, excluded, new Host());
     caches.watch(name -> {}, this::forget);
     this.liveCaches = new LiveCaches(caches);
     this.annotations = new CacheAnnotations(caches);
-    this.cacheBeans = new CacheBeans(caches);
+    this.cacheBeans = new CacheBeans(caches, declared);
   }
 
   /**
@@ -222,14 +228,10 @@ public final class CacheEvictions
       TransactionManagers.watchExistingNesting(all);
     }
     managers.get().forEach(caches::add);
-    for (var name : sharedStoreManagers) {
-      if (!SecondLevel.isFactory(beans, name)) {
-        caches.addSharedStore(managerNamed(name, beans));
-      }
-    }
+    declared.resolve(beans, caches.managers());
     if (beans instanceof ConfigurableListableBeanFactory all) {
       // This call waits if Hibernate is starting in the background. Its regions are needed below.
-      UnsharedCaches.logSecondLevel(caches, sharedStoreManagers, all);
+      UnsharedCaches.logSecondLevel(caches, declared.ofSharedStores(), all);
     }
     var aspects = beans.getBeanProvider(AbstractCacheInvoker.class).stream().toList();
     if (aspects.isEmpty() && !managers.get().iterator().hasNext() && !caches.hasRegions()) {
@@ -253,6 +255,7 @@ public final class CacheEvictions
           "@CacheEvict has no effect without @EnableCaching; only evictions made through the Cache"
               + " API are sent to other members");
     }
+    UnsharedCaches.refuseUnknownKinds(caches);
     for (var aspect : aspects) {
       annotations.install(aspect, beans);
     }
@@ -324,16 +327,6 @@ public final class CacheEvictions
       }
     }
     return null;
-  }
-
-  private static CacheManager managerNamed(String name, BeanFactory beans) {
-    if (!beans.containsBean(name) || !(beans.getBean(name) instanceof CacheManager manager)) {
-      throw new InvalidConfigurationPropertyValueException(
-          "memberlist.cache-eviction.shared-store-managers",
-          name,
-          "No CacheManager bean has this name. Use the name of the manager's @Bean method.");
-    }
-    return manager;
   }
 
   private void sendFirst(Eviction eviction) {
@@ -449,11 +442,25 @@ public final class CacheEvictions
     }
 
     @Override
+    public boolean refillsTables() {
+      return Listeners.name(listeners, CacheClearedEvent.class);
+    }
+
+    @Override
+    public void cleared(List<String> names, Gap.Cause cause, String reason) {
+      announce(names, cause, reason, Level.WARN);
+    }
+
+    @Override
     public void droppedEarlyEntries(List<String> names) {
-      var opened = Objects.requireNonNull(channel);
       var reason = "the entries were stored before the node started";
-      names.forEach(name -> clears.add(name, opened.now(), Gap.Cause.NOT_OPEN, reason));
-      Objects.requireNonNull(notices).cleared(names, Gap.Cause.NOT_OPEN, reason, Level.INFO);
+      announce(names, Gap.Cause.NOT_OPEN, reason, Level.INFO);
+    }
+
+    private void announce(List<String> names, Gap.Cause cause, String reason, Level level) {
+      var now = Objects.requireNonNull(channel).now();
+      names.forEach(name -> clears.add(name, now, cause, reason));
+      Objects.requireNonNull(notices).cleared(names, cause, reason, level);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.cache;
 
+import io.memberlist.cluster.internal.eviction.EvictionSender;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.internal.config.PropertyBinder;
@@ -109,9 +110,10 @@ public final class MemberlistCacheEvictionAutoConfiguration {
       return new CacheEvictions(
           new LinkedHashSet<>(properties.getCaches()),
           properties.getExclude(),
-          properties.getSharedStoreManagers(),
+          DeclaredManagers.of(properties.getLocalManagers(), properties.getSharedStoreManagers()),
           () -> publishers.stream().toList(),
-          () -> managers);
+          () -> managers,
+          new EvictionSender());
     }
 
     @Bean

@@ -34,6 +34,13 @@ public class MemberlistCacheEvictionProperties implements CheckedProperties {
    */
   private Set<String> sharedStoreManagers = new LinkedHashSet<>();
 
+  /**
+   * Bean names of cache managers whose caches are local although the starter does not know their
+   * class, as behind a tracing decorator. They get evictions on a thread of the starter, so name no
+   * manager whose caches need a tenant or a request.
+   */
+  private Set<String> localManagers = new LinkedHashSet<>();
+
   public boolean isEnabled() {
     return enabled;
   }
@@ -64,6 +71,14 @@ public class MemberlistCacheEvictionProperties implements CheckedProperties {
 
   public void setSharedStoreManagers(Set<String> sharedStoreManagers) {
     this.sharedStoreManagers = sharedStoreManagers;
+  }
+
+  public Set<String> getLocalManagers() {
+    return localManagers;
+  }
+
+  public void setLocalManagers(Set<String> localManagers) {
+    this.localManagers = localManagers;
   }
 
   @Override

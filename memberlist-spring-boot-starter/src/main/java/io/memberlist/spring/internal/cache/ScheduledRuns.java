@@ -48,7 +48,7 @@ final class ScheduledRuns
     var method = run.getMethod();
     if (!KotlinDetector.isSuspendingFunction(method)
         && ReactiveAdapterRegistry.getSharedInstance().getAdapter(method.getReturnType()) == null) {
-      run.put(ScheduledRuns.class, CodeRun.begin(Runners.SOME));
+      run.put(ScheduledRuns.class, CodeRun.begin(Runners.PERHAPS_ALL));
     }
   }
 

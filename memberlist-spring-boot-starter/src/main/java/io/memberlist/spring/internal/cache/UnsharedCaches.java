@@ -9,6 +9,7 @@ import io.memberlist.spring.internal.cache.stores.Stores;
 import io.memberlist.spring.internal.config.PropertyBinder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,10 +109,20 @@ public final class UnsharedCaches {
     }
   }
 
-  /**
-   * Logs which caches are shared and, if no cache names are configured, which are left out. Throws
-   * if one of those may go stale.
-   */
+  /** Throws if a cache is left out although it may go stale, now or when it is created later. */
+  static void refuseUnknownKinds(SharedCaches caches) {
+    if (caches.sharesAllLocal()) {
+      caches.unknownKinds().start(leftOut(caches));
+    }
+  }
+
+  private static Set<String> leftOut(SharedCaches caches) {
+    var names = caches.managers().names();
+    names.removeIf(name -> !caches.selects(name) || caches.isShared(name));
+    return names;
+  }
+
+  /** Logs which caches are shared and, if no cache names are configured, which are left out. */
   static void logLeftOut(SharedCaches caches) {
     var managers = caches.managers();
     if (!caches.hasRegions()
@@ -129,9 +140,7 @@ public final class UnsharedCaches {
       log.info("Sharing the evictions of the caches {}. {}", caches.names(), risk);
       return;
     }
-    var leftOut = managers.names();
-    leftOut.removeIf(name -> !caches.selects(name) || caches.isShared(name));
-    caches.unknownKinds().start(leftOut);
+    var leftOut = leftOut(caches);
     log.info(
         "Sharing the evictions of all local caches{}{}. {}",
         caches.names().isEmpty() ? ", each from its first use" : ", so far " + caches.names(),

@@ -42,7 +42,7 @@ public final class Evictions {
         new CacheEvictions(
             caches,
             Set.of(),
-            Set.of(),
+            DeclaredManagers.of(Set.of(), Set.of()),
             () -> List.of(event -> ""),
             () -> managersOf(context),
             outbox);

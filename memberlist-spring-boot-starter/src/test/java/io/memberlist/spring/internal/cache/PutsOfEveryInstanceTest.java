@@ -33,7 +33,10 @@ import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** A put stays local in code that every instance certainly runs, and only there. */
+/**
+ * A put stays local in code that every instance certainly runs, and the clear of a table in code
+ * that every instance may run.
+ */
 @Tag("boot")
 @Tag("sockets")
 class PutsOfEveryInstanceTest {
@@ -48,14 +51,18 @@ class PutsOfEveryInstanceTest {
   @ClusterEvent("refreshed")
   record Refreshed(String sku) {}
 
-  /** Notes for each place whether its put has sent an eviction. */
+  /** Notes for each place whether its put, and its clear of a table, have sent an eviction. */
   static class Puts {
     final Map<String, Boolean> sent = new ConcurrentHashMap<>();
+    final Map<String, Boolean> clearSent = new ConcurrentHashMap<>();
     @Autowired CacheManager caches;
     @Autowired ClusterEvents events;
 
     synchronized void in(String place) {
       long before = published();
+      caches.getCache("countries").clear();
+      clearSent.putIfAbsent(place, published() > before);
+      before = published();
       caches.getCache("prices").put(place, new Object());
       sent.putIfAbsent(place, published() > before);
     }
@@ -95,6 +102,12 @@ class PutsOfEveryInstanceTest {
     @Scheduled(fixedDelay = 50)
     public void everywhere() {
       puts.in("scheduled");
+    }
+
+    @Scheduled(fixedDelay = 50)
+    public void asks() {
+      coordinator.isCoordinator();
+      puts.in("scheduled, and has asked");
     }
 
     @RunOnCoordinator
@@ -142,10 +155,13 @@ class PutsOfEveryInstanceTest {
         publisher.to(alone.memberlist().localNode()).publish(new Refreshed("addressed"));
       }
 
-      await().until(() -> puts.sent.size() == 12);
+      await().until(() -> puts.sent.size() == 13);
       assertThat(puts.sent.keySet())
           .filteredOn(place -> !puts.sent.get(place))
           .containsExactlyInAnyOrder("runner", "listener", "cleared");
+      assertThat(puts.clearSent.keySet())
+          .filteredOn(place -> !puts.clearSent.get(place))
+          .containsExactlyInAnyOrder("runner", "listener", "cleared", "scheduled");
       assertThat(puts.caches.getCache("prices").get("runner")).isNotNull();
       assertThat(puts.caches.getCache("prices").get("from disk")).isNull();
     }

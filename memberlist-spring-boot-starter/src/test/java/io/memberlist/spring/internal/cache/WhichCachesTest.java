@@ -137,6 +137,7 @@ class WhichCachesTest {
       assertThat(cache(other.context(), "later").get("tea")).isNotNull();
       assertThat(output).containsOnlyOnce("shares the evictions of cache 'later', but this one");
 
+      List.of("last", "later").forEach(name -> cache(b.context(), name).get("end", () -> 1));
       b.memberlist().shutdown();
       b.memberlist().start();
 

@@ -5,13 +5,17 @@ import static java.util.stream.Collectors.toSet;
 import io.memberlist.spring.internal.cache.proxies.Intercepted;
 import io.memberlist.spring.internal.cache.proxies.Proxies;
 import io.memberlist.spring.internal.cache.shared.AnnotatedCaches.Use;
+import io.memberlist.spring.internal.cache.stores.UnknownKinds;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.BeanFactory;
@@ -40,6 +44,8 @@ import org.springframework.util.StringUtils;
  * put after a miss. Also, a resolver may return caches that belong to no manager bean.
  */
 public final class CacheAnnotations {
+
+  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
   private static final String JCACHE = "org.springframework.cache.jcache.interceptor.";
   private static final String CACHE_RESULT = JCACHE + "CacheResultOperation";
@@ -135,16 +141,9 @@ public final class CacheAnnotations {
     if (beans instanceof ConfigurableListableBeanFactory all) {
       var loading = AnnotatedCaches.of(aspect, all).stream().filter(Use::loads).toList();
       caches.reloads().annotated(loading.stream().map(Use::cache).collect(toSet()));
-      if (original instanceof SimpleCacheResolver simple && caches.sharesAllLocal()) {
-        caches
-            .unknownKinds()
-            .probe(
-                simple.getCacheManager(),
-                () ->
-                    loading.stream()
-                        .filter(it -> "".equals(it.manager()))
-                        .map(Use::cache)
-                        .filter(caches::selects));
+      if (caches.sharesAllLocal()) {
+        var manager = original instanceof SimpleCacheResolver it ? it.getCacheManager() : null;
+        createCaches(loading, manager, beans);
       }
     }
     var named = new ConcurrentHashMap<String, CacheResolver>();
@@ -167,10 +166,39 @@ public final class CacheAnnotations {
     ReflectionUtils.invokeMethod(forget, aspect);
   }
 
+  /**
+   * Asks the managers for the caches that they would create on demand. A loop over {@code
+   * getCacheNames()} then finds what only other instances have used, and a cache of an unknown
+   * class is refused now instead of at a request.
+   */
+  private void createCaches(List<Use> loading, @Nullable CacheManager usual, BeanFactory beans) {
+    for (var use : loading) {
+      try {
+        var name = use.manager();
+        var manager = name == null ? null : name.isEmpty() ? usual : managerNamed(name, beans);
+        if (manager != null
+            && caches.selects(use.cache())
+            && !caches.managers().isOfSharedStore(manager)) {
+          manager.getCache(use.cache());
+        }
+      } catch (UnknownKinds.RefusedException e) {
+        throw e;
+      } catch (RuntimeException e) { // It needs a request or a tenant.
+        log.debug("Could not create cache '{}' in advance: {}", use.cache(), e.toString());
+      }
+    }
+    // With an exclusion, the application may use no other cache of that manager.
+    if (usual != null && caches.excluded().isEmpty()) {
+      caches.unknownKinds().probe(usual);
+    }
+  }
+
   private CacheResolver resolverOf(String manager, BeanFactory beans) {
-    return intercept(
-        new SimpleCacheResolver(
-            BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, CacheManager.class, manager)));
+    return intercept(new SimpleCacheResolver(managerNamed(manager, beans)));
+  }
+
+  private static CacheManager managerNamed(String name, BeanFactory beans) {
+    return BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, CacheManager.class, name);
   }
 
   /**

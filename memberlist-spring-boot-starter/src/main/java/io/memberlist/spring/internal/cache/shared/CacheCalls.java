@@ -10,6 +10,7 @@ import io.memberlist.spring.internal.cache.shared.LastRead.Kind;
 import io.memberlist.spring.internal.cache.stores.Decorators;
 import io.memberlist.spring.internal.cache.stores.Store;
 import io.memberlist.spring.internal.cache.stores.Stores;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -113,9 +114,10 @@ final class CacheCalls implements Proxies.CacheAdvice {
       }
       return call.method().getReturnType() == boolean.class ? false : null;
     }
-    if (key != null) {
-      shared().copies().misses().supersede(fingerprint(key));
+    if (key == null) {
+      return caches.changes().clear(call, List.of(shared()), caches.runners());
     }
+    shared().copies().misses().supersede(fingerprint(key));
     return caches.changes().evict(call, shared(), key);
   }
 
@@ -233,14 +235,19 @@ final class CacheCalls implements Proxies.CacheAdvice {
     var known = shared();
     var copies = known.copies();
     known.learn(key);
+    var runners = caches.runners();
     if (caches.changes().isMaking(known, key)) {
       // It is a @CachePut, or an outer cache has found it to be a change.
-      copies.misses().supersede(fingerprint(key));
+      if (copies.misses().supersede(fingerprint(key)) && runners == Runners.ONE) {
+        caches.reloads().missAnswered(known);
+      }
       return call.proceed();
     }
-    var runners = caches.runners();
     var miss = copies.misses().take(fingerprint(key), runners == Runners.ONE);
     boolean loaded = miss != null && miss.answered();
+    if (loaded && runners == Runners.ONE) {
+      caches.reloads().missAnswered(known);
+    }
     if (miss != null && loaded && miss.own()) {
       caches
           .reloads()
@@ -263,7 +270,9 @@ final class CacheCalls implements Proxies.CacheAdvice {
     }
     read.note(Kind.PUT, key, value, copies.moment());
     boolean isCopy =
-        miss != null ? copies.anywhere() != Filling.UNKNOWN : copies.anywhere().reloads();
+        miss != null
+            ? copies.areLoadedAgain() || copies.anywhere() != Filling.UNKNOWN
+            : copies.anywhere().reloads();
     if (isCopy && readAt != Copies.NEVER) {
       afterPut(replaces, () -> known.loads().discardIfOutdated(store, key, value, readAt));
     }

@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.cache.shared;
 
 import io.memberlist.spring.internal.cache.stores.Decorators;
+import io.memberlist.spring.internal.cache.stores.Stores;
 import io.memberlist.spring.internal.cache.stores.UnknownKinds;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,14 +43,14 @@ final class CacheProxies {
    */
   @Nullable Cache from(CacheManager manager, String asked, boolean loads) {
     try {
-      var cache = manager.getCache(asked);
+      var cache = caches.managers().ask(manager, asked);
       return cache == null ? null : loads ? loadingViewOf(asked, cache) : of(asked, cache);
     } catch (UnknownKinds.RefusedException e) {
       if (caches.excluded().contains(asked) || caches.managers().isOfSharedStore(manager)) {
         caches.unknownKinds().accept(e);
         return from(manager, asked, loads);
       }
-      throw e;
+      throw caches.unknownKinds().naming(manager, e);
     }
   }
 
@@ -73,7 +74,10 @@ final class CacheProxies {
       return CacheCalls.of(cache);
     }
     var calls = new CacheCalls(caches, name, cache);
-    latest.put(name, new Proxied(cache, calls));
+    if (latest.put(name, new Proxied(cache, calls)) instanceof Proxied(var _, var before)
+        && Stores.areTwins(before.store(), calls.store())) {
+      calls.shared().forget(before.store()); // Or each hit would add to the work of an eviction.
+    }
     return calls;
   }
 

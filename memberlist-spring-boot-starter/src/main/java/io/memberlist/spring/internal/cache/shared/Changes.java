@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.cache.shared;
 
+import io.memberlist.cluster.internal.CodeRun.Runners;
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.spring.internal.cache.proxies.Proxies.Call;
 import io.memberlist.spring.internal.cache.stores.Decorators;
@@ -8,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +31,12 @@ final class Changes {
     this.sender = sender;
   }
 
-  /** Runs a call that removes one key or, if that is null, all. */
-  @Nullable Object evict(Call call, SharedCache cache, @Nullable Object key) throws Throwable {
-    return make(call, List.of(new Change(cache, key)), _ -> cache.outgoing().evictionOf(key));
+  /** Runs a call that removes one key. */
+  @Nullable Object evict(Call call, SharedCache cache, Object key) throws Throwable {
+    return make(
+        call,
+        List.of(new Change(cache, key)),
+        (_, deferred) -> send(cache.outgoing().evictionOf(key), deferred));
   }
 
   /**
@@ -46,21 +49,34 @@ final class Changes {
     var value = call.arguments()[1];
     try {
       return make(
-          call, List.of(new Change(cache, key)), _ -> cache.outgoing().putOf(key, value, mayClear));
+          call,
+          List.of(new Change(cache, key)),
+          (_, deferred) -> send(cache.outgoing().putOf(key, value, mayClear), deferred));
     } finally {
       Reference.reachabilityFence(value);
     }
   }
 
-  @Nullable Object clear(Call call, List<SharedCache> caches) throws Throwable {
-    var changes = caches.stream().map(cache -> new Change(cache, null)).toList();
-    return make(call, changes, change -> change.cache.outgoing().evictionOf(null));
+  /**
+   * Runs a call that clears caches. If every instance may run that code, a table is about to be
+   * filled again by puts that stay local, so its clear stays local too.
+   */
+  @Nullable Object clear(Call call, List<SharedCache> caches, Runners runners) throws Throwable {
+    return make(
+        call,
+        caches.stream().map(cache -> new Change(cache, null)).toList(),
+        (cache, deferred) -> {
+          if (runners.mayBeAll() && !cache.holdsCopies()) {
+            cache.sparedClears().spareOthers(deferred);
+          } else {
+            send(new Eviction(cache.name(), null), deferred);
+          }
+        });
   }
 
   /** Sends even if the call fails, because the source of the cached data has still changed. */
   private @Nullable Object make(
-      Call call, List<Change> changes, Function<Change, @Nullable Eviction> evictions)
-      throws Throwable {
+      Call call, List<Change> changes, BiConsumer<SharedCache, Boolean> sending) throws Throwable {
     if (isApplying()) {
       return call.proceed();
     }
@@ -73,11 +89,20 @@ final class Changes {
     } finally {
       boolean deferred = Decorators.defers(call.target(), call.name());
       for (var change : changes) {
-        var eviction = outer.contains(change) ? null : evictions.apply(change);
-        if (eviction != null) {
-          sender.accept(eviction, deferred);
+        if (!outer.contains(change)) {
+          sending.accept(change.cache, deferred);
         }
       }
+    }
+  }
+
+  void sendClear(String cache) {
+    send(new Eviction(cache, null), false);
+  }
+
+  private void send(@Nullable Eviction eviction, boolean deferred) {
+    if (eviction != null) {
+      sender.accept(eviction, deferred);
     }
   }
 
@@ -85,10 +110,7 @@ final class Changes {
   void sendUnsent(SharedCache cache) {
     if (cache.copies().anywhere().reloads()) {
       for (var key : cache.copies().unsent().take()) {
-        var eviction = cache.outgoing().putOf(key, cache.outgoing().valueOf(key), false);
-        if (eviction != null) {
-          sender.accept(eviction, false);
-        }
+        send(cache.outgoing().putOf(key, cache.outgoing().valueOf(key), false), false);
       }
     }
   }

@@ -54,6 +54,12 @@ public final class Copies {
     }
   }
 
+  /** What all caches of an instance remember, which is bounded for them together. */
+  static final class Memory {
+    private final RecentEvictions.Room evictions = new RecentEvictions.Room();
+    private final Misses.Room misses = new Misses.Room();
+  }
+
   /** Stands for the moment of a read that has not happened. No eviction is later. */
   static final long NEVER = Long.MAX_VALUE;
 
@@ -64,20 +70,26 @@ public final class Copies {
   private final UnsentPuts unsent;
 
   /** The other instances' evictions, whose excuse is the digest of a put. */
-  private final RecentEvictions received = new RecentEvictions(moment, this::countForgotten);
+  private final RecentEvictions received;
 
   /** This instance's changes, whose excuse is their thread. */
-  private final RecentEvictions own = new RecentEvictions(moment, this::countForgotten);
+  private final RecentEvictions own;
 
   private volatile Filling here = Filling.UNKNOWN;
   private volatile Filling anywhere = Filling.UNKNOWN;
+
+  /** Whether a request's put has answered a miss here, even one of another thread. */
+  private volatile boolean missAnswered;
+
   private final BooleanSupplier left;
 
   /** {@code left} says whether the node has left the cluster. */
-  Copies(String name, LongSupplier clock, BooleanSupplier left) {
+  Copies(String name, Memory memory, LongSupplier clock, BooleanSupplier left) {
     this.name = name;
     this.left = left;
-    misses = new Misses(clock, this::countForgotten);
+    received = new RecentEvictions(memory.evictions, moment, this::countForgotten);
+    own = new RecentEvictions(memory.evictions, moment, this::countForgotten);
+    misses = new Misses(name, memory.misses, clock, this::countForgotten);
     unsent = new UnsentPuts(clock);
   }
 
@@ -109,13 +121,24 @@ public final class Copies {
     anywhere = anywhere.and(filling);
   }
 
+  /** Notes that a request's put has answered a miss, and returns whether that is the first. */
+  boolean missAnswered() {
+    boolean first = !missAnswered;
+    missAnswered = true;
+    return first;
+  }
+
+  boolean areLoadedAgain() {
+    return missAnswered || anywhere.reloads();
+  }
+
   /** Returns whether a put that answers no miss is sent, by rules 2 and 3. */
   boolean isSent(Runners runners, BooleanSupplier mayBeState) {
     var filling = anywhere();
     boolean changes =
         switch (runners) {
           case ONE -> filling != Filling.UNKNOWN;
-          case SOME -> filling.reloads();
+          case SOME, PERHAPS_ALL -> filling.reloads();
           case ALL -> false;
         };
     return changes

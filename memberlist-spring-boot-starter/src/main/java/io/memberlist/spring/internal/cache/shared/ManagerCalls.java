@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.cache.shared;
 
+import io.memberlist.cluster.internal.CodeRun.Runners;
 import io.memberlist.spring.internal.cache.proxies.Proxies;
 import io.memberlist.spring.internal.cache.proxies.Proxies.Call;
 import io.memberlist.spring.internal.cache.stores.Stores;
@@ -70,7 +71,7 @@ final class ManagerCalls implements Proxies.Advice {
         .forEach(resetBefore::add);
     var names = shared.stream().filter(resetBefore::contains).toList();
     try {
-      return caches.changes().clear(call, caches.named(names));
+      return caches.changes().clear(call, caches.named(names), caches.runners());
     } finally {
       caches.sendReset(beanName, names);
     }
@@ -80,11 +81,12 @@ final class ManagerCalls implements Proxies.Advice {
     if (!caches.isShared(name)) {
       var result = call.proceed();
       if (Stores.createsLocalCaches((CacheManager) call.target()) && caches.selects(name)) {
-        caches.sendClear(name); // Other instances may have created it.
+        caches.changes().sendClear(name); // Other instances may have created it.
       }
       return result;
     }
-    var result = caches.changes().clear(call, caches.named(List.of(name)));
+    // A removal always travels, because nothing is kept that could send it later.
+    var result = caches.changes().clear(call, caches.named(List.of(name)), Runners.ONE);
     resetBefore.remove(name);
     caches.removed(name);
     return result;

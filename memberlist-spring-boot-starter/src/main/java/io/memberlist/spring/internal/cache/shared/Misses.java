@@ -3,19 +3,20 @@ package io.memberlist.spring.internal.cache.shared;
 import io.memberlist.cluster.internal.CodeRun;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The misses through the {@code Cache} API of one cache that have had no put. Many never get one,
  * so only numbers are kept, and the oldest are forgotten. A put then counts as a change. The misses
- * are in buckets, so that a key which is missed often costs few others theirs. Thread-safe.
+ * of all caches share the instance's buckets, so that a key which is missed often costs few others
+ * theirs. Thread-safe.
  */
 final class Misses {
 
-  static final int BUCKETS = 64;
+  static final int BUCKETS = 128;
   static final int MOST_IN_BUCKET = 256;
 
   /** For how long a put may answer a miss. */
@@ -33,7 +34,13 @@ final class Misses {
    */
   record Found(long moment, boolean own, boolean answered) {}
 
-  private static final class Miss {
+  /** The misses of all caches of one instance. Each bucket is its own lock. */
+  static final class Room {
+    private final List<ArrayDeque<Miss>> buckets =
+        Stream.generate(() -> new ArrayDeque<Miss>(0)).limit(BUCKETS).toList();
+  }
+
+  private final class Miss {
     final long fingerprint;
     final long owner = CodeRun.id();
     final long at;
@@ -45,27 +52,62 @@ final class Misses {
       this.at = at;
       this.moment = moment;
     }
+
+    Misses cache() {
+      return Misses.this;
+    }
+
+    /** The clock begins anew when the node restarts, so the difference may be negative. */
+    long age(long now) {
+      return Math.abs(now - at);
+    }
   }
 
+  private final Room room;
+  private final int salt;
   private final LongSupplier clock;
   private final Runnable forgottenEarly;
-  private final Map<Integer, ArrayDeque<Miss>> buckets = new HashMap<>();
 
   /** {@code forgottenEarly} runs for each miss that a put could still have answered. */
-  Misses(LongSupplier clock, Runnable forgottenEarly) {
+  Misses(String cache, Room room, LongSupplier clock, Runnable forgottenEarly) {
+    this.room = room;
+    this.salt = cache.hashCode();
     this.clock = clock;
     this.forgottenEarly = forgottenEarly;
   }
 
-  synchronized void add(long fingerprint, long moment) {
-    var bucket = bucketOf(fingerprint);
+  void add(long fingerprint, long moment) {
     long now = clock.getAsLong();
-    bucket.add(new Miss(fingerprint, now, moment));
-    while (bucket.size() > MOST_IN_BUCKET || age(bucket.getFirst(), now) > KEPT_NANOS) {
-      if (age(bucket.removeFirst(), now) <= ANSWER_NANOS) {
-        forgottenEarly.run();
+    var bucket = bucketOf(fingerprint);
+    Miss forgotten = null;
+    synchronized (bucket) {
+      bucket.add(new Miss(fingerprint, now, moment));
+      while (bucket.getFirst().age(now) > KEPT_NANOS) {
+        bucket.removeFirst();
+      }
+      if (bucket.size() > MOST_IN_BUCKET) {
+        forgotten = nextToForget(bucket);
+        bucket.removeFirstOccurrence(forgotten);
       }
     }
+    if (forgotten != null && forgotten.age(now) <= ANSWER_NANOS) {
+      forgotten.cache().forgottenEarly.run();
+    }
+  }
+
+  /** A cache that fills half a bucket forgets its own oldest miss, and so spares other caches. */
+  private Miss nextToForget(ArrayDeque<Miss> bucket) {
+    Miss oldestOwn = null;
+    int own = 0;
+    for (var miss : bucket) {
+      if (miss.cache() == this) {
+        oldestOwn = oldestOwn == null ? miss : oldestOwn;
+        if (miss == bucket.getFirst() || ++own > MOST_IN_BUCKET / 2) {
+          return oldestOwn;
+        }
+      }
+    }
+    return bucket.getFirst();
   }
 
   /**
@@ -75,46 +117,54 @@ final class Misses {
    *
    * @param ofOthers whether the put may answer a miss of another thread
    */
-  synchronized @Nullable Found take(long fingerprint, boolean ofOthers) {
-    var bucket = bucketOf(fingerprint);
+  @Nullable Found take(long fingerprint, boolean ofOthers) {
     long now = clock.getAsLong();
     long caller = CodeRun.id();
     Miss best = null;
     int bestRank = 1;
-    for (var miss : bucket) {
-      if (miss.fingerprint == fingerprint) {
-        boolean own = miss.owner == caller;
-        boolean open = !miss.superseded && age(miss, now) <= ANSWER_NANOS && (own || ofOthers);
-        int rank = (open ? 2 : 0) + (own ? 1 : 0);
-        if (rank >= bestRank) {
-          best = miss;
-          bestRank = rank;
+    var bucket = bucketOf(fingerprint);
+    synchronized (bucket) {
+      for (var miss : bucket) {
+        if (miss.fingerprint == fingerprint && miss.cache() == this) {
+          boolean own = miss.owner == caller;
+          boolean open = !miss.superseded && miss.age(now) <= ANSWER_NANOS && (own || ofOthers);
+          int rank = (open ? 2 : 0) + (own ? 1 : 0);
+          if (rank >= bestRank) {
+            best = miss;
+            bestRank = rank;
+          }
+          miss.superseded |= own; // One put ends both misses of a double-checked lookup.
         }
-        miss.superseded |= own; // One put ends both misses of a double-checked lookup.
       }
+      if (best == null) {
+        return null;
+      }
+      bucket.removeLastOccurrence(best);
     }
-    if (best == null) {
-      return null;
-    }
-    bucket.removeLastOccurrence(best);
     return new Found(best.moment, best.owner == caller, bestRank >= 2);
   }
 
-  /** Notes that the caller has found or changed the key, so that no put answers its misses. */
-  synchronized void supersede(long fingerprint) {
+  /**
+   * Notes that the caller has found or changed the key, so that no later put answers its misses.
+   * Returns whether one could have.
+   */
+  boolean supersede(long fingerprint) {
+    long now = clock.getAsLong();
     long caller = CodeRun.id();
-    for (var miss : bucketOf(fingerprint)) {
-      miss.superseded |= miss.fingerprint == fingerprint && miss.owner == caller;
+    boolean open = false;
+    var bucket = bucketOf(fingerprint);
+    synchronized (bucket) {
+      for (var miss : bucket) {
+        if (miss.fingerprint == fingerprint && miss.cache() == this && miss.owner == caller) {
+          open |= !miss.superseded && miss.age(now) <= ANSWER_NANOS;
+          miss.superseded = true;
+        }
+      }
     }
+    return open;
   }
 
   private ArrayDeque<Miss> bucketOf(long fingerprint) {
-    int index = (int) ((fingerprint * 0x9E3779B97F4A7C15L) >>> 40) % BUCKETS;
-    return buckets.computeIfAbsent(index, _ -> new ArrayDeque<>());
-  }
-
-  /** The clock begins anew when the node restarts, so the difference may be negative. */
-  private static long age(Miss miss, long now) {
-    return Math.abs(now - miss.at);
+    return room.buckets.get((int) (((fingerprint + salt) * 0x9E3779B97F4A7C15L) >>> 40) % BUCKETS);
   }
 }

@@ -32,13 +32,10 @@ final class OutgoingEvictions {
     this.keys = keys;
   }
 
-  /**
-   * Returns the eviction to send for a key. It clears the cache if the key is null or cannot be
-   * encoded.
-   */
-  Eviction evictionOf(@Nullable Object key) {
-    var text = key == null ? null : keys.write(key);
-    if (key != null && text == null) {
+  /** Returns the eviction to send for a key. It clears the cache if the key cannot be encoded. */
+  Eviction evictionOf(Object key) {
+    var text = keys.write(key);
+    if (text == null) {
       cache.countKeyClear();
       if (logged.add(key.getClass())) {
         log.warn(

@@ -15,7 +15,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecentEvictions {
 
-  static final int MOST = 2_048;
+  /** For all caches of an instance together. */
+  static final int MOST = 16_384;
+
+  /** The evicted keys of all lists of one instance. It is also their lock. */
+  static final class Room {
+    private final LinkedHashMap<Slot, Last> oldestFirst = new LinkedHashMap<>();
+  }
+
+  private record Slot(RecentEvictions list, int keyHash) {}
 
   /** The last eviction, and the moment of the last one with another excuse. */
   private record Last(long moment, long excuse, long otherMoment) {
@@ -37,7 +45,7 @@ final class RecentEvictions {
 
   private final AtomicLong moment;
   private final Runnable forgottenMatters;
-  private final LinkedHashMap<Integer, Last> oldestFirst = new LinkedHashMap<>();
+  private final Room room;
   private Last ofAllKeys = Last.NONE;
   private Last forgotten = Last.NONE;
 
@@ -47,22 +55,28 @@ final class RecentEvictions {
    * @param moment counts evictions; lists that share it can be asked with one number
    * @param forgottenMatters runs when a load counts as evicted only for lack of room
    */
-  RecentEvictions(AtomicLong moment, Runnable forgottenMatters) {
+  RecentEvictions(Room room, AtomicLong moment, Runnable forgottenMatters) {
+    this.room = room;
     this.moment = moment;
     this.forgottenMatters = forgottenMatters;
   }
 
   /** Notes the eviction of a key, or of all if that is null. */
-  synchronized void add(@Nullable Object key, long excuse) {
-    var last = new Last(moment.incrementAndGet(), excuse, 0);
-    if (key == null) {
-      ofAllKeys = last.and(ofAllKeys);
-      return;
-    }
-    int hash = key.hashCode();
-    oldestFirst.putLast(hash, last.and(oldestFirst.getOrDefault(hash, Last.NONE)));
-    if (oldestFirst.size() > MOST) {
-      forgotten = forgotten.and(oldestFirst.pollFirstEntry().getValue());
+  void add(@Nullable Object key, long excuse) {
+    var slot = key == null ? null : new Slot(this, key.hashCode());
+    synchronized (room) {
+      var last = new Last(moment.incrementAndGet(), excuse, 0);
+      if (slot == null) {
+        ofAllKeys = last.and(ofAllKeys);
+        return;
+      }
+      var all = room.oldestFirst;
+      all.putLast(slot, last.and(all.getOrDefault(slot, Last.NONE)));
+      if (all.size() > MOST) {
+        var oldest = all.pollFirstEntry();
+        var list = oldest.getKey().list;
+        list.forgotten = list.forgotten.and(oldest.getValue());
+      }
     }
   }
 
@@ -73,8 +87,9 @@ final class RecentEvictions {
     }
     Last known;
     Last unknown;
-    synchronized (this) {
-      known = ofAllKeys.and(oldestFirst.getOrDefault(key.hashCode(), Last.NONE));
+    var slot = new Slot(this, key.hashCode());
+    synchronized (room) {
+      known = ofAllKeys.and(room.oldestFirst.getOrDefault(slot, Last.NONE));
       unknown = forgotten;
     }
     if (known.isAfter(start, shown)) {

@@ -60,9 +60,17 @@ public final class Reloads {
     if (isNews(cache)) {
       host.tell(noticeOf(cache));
     }
+    cache.sparedClears().catchUp();
     if (filling == Filling.BY_LOADER && keptAtStart.remove(cache.name())) {
       cache.incoming().clearStores();
       host.droppedEarlyEntries(List.of(cache.name()));
+    }
+  }
+
+  /** Notes that a request's put has answered a miss, on whichever thread. */
+  void missAnswered(SharedCache cache) {
+    if (cache.copies().missAnswered()) {
+      cache.sparedClears().catchUp();
     }
   }
 
@@ -102,6 +110,7 @@ public final class Reloads {
     }
     for (var cache : caches.named(List.of(notice.cache()))) {
       inform(cache);
+      cache.sparedClears().catchUp();
       caches.changes().sendUnsent(cache);
     }
   }

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.support.NullValue;
@@ -23,6 +24,9 @@ public final class Stores {
 
   private static final List<Class<?>> CAFFEINE_CACHES =
       present("org.springframework.cache.caffeine.CaffeineCache");
+
+  private static final List<Class<?>> CAFFEINE_MANAGERS =
+      present("org.springframework.cache.caffeine.CaffeineCacheManager");
 
   private static final List<Class<?>> JCACHE_CACHES =
       present("org.springframework.cache.jcache.JCacheCache");
@@ -84,6 +88,19 @@ public final class Stores {
         || (isAny(JCACHE_CACHES, cache) && Store.of(cache).isLocal());
   }
 
+  /**
+   * Returns whether two objects are of one class and show the same store, as those of a manager
+   * that returns a new decorator for each call.
+   */
+  @SuppressWarnings("ReferenceEquality") // Two maps with equal entries are two stores.
+  public static boolean areTwins(Cache one, Cache other) {
+    var store = nativeOf(one);
+    return one != other
+        && one.getClass() == other.getClass()
+        && store != null
+        && store == nativeOf(other);
+  }
+
   static boolean isShared(Cache cache) {
     return isAny(SHARED, cache)
         || isAny(SHARED, cache instanceof ConcurrentMapCache map ? map.getNativeCache() : null)
@@ -102,6 +119,15 @@ public final class Stores {
 
   public static boolean createsLocalCaches(CacheManager manager) {
     return isAny(LOCAL_MANAGERS, manager);
+  }
+
+  /** Removes a cache from one of Spring's managers of maps or Caffeine. No other has a method. */
+  static void removeIfPossible(CacheManager manager, String cache) {
+    if (manager instanceof ConcurrentMapCacheManager maps) {
+      maps.removeCache(cache);
+    } else if (isAny(CAFFEINE_MANAGERS, manager)) {
+      ((CaffeineCacheManager) manager).removeCache(cache);
+    }
   }
 
   /** Returns the native store, also if a decorator names the cache inside it as its store. */

@@ -1,15 +1,17 @@
 package io.memberlist.spring.internal.cache.stores;
 
-import io.memberlist.spring.internal.cache.proxies.Intercepted;
+import static io.memberlist.spring.internal.cache.stores.CacheManagers.PROBE;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.support.NoOpCache;
+import org.springframework.util.ClassUtils;
 
 /**
  * Refuses a cache that is known neither to be local nor to be a shared store such as Redis. Left
@@ -22,17 +24,26 @@ public final class UnknownKinds {
     private static final long serialVersionUID = 1;
 
     private final transient Collection<String> caches;
+    private final Class<?> type;
+    private final @Nullable String manager;
 
-    private RefusedException(Collection<String> caches) {
+    private RefusedException(Collection<String> caches, Class<?> type, @Nullable String manager) {
       super(
-          "Cache eviction cannot tell whether the caches "
-              + caches
-              + " are local. If they are, list all caches in memberlist.cache-eviction.caches,"
-              + " except those that must never be emptied, such as counters, codes or revoked"
-              + " tokens. If all instances use one store, name their manager in"
-              + " memberlist.cache-eviction.shared-store-managers. To leave them out, name them in"
-              + " memberlist.cache-eviction.exclude");
+          """
+          Cache eviction cannot tell whether the caches %sare local, because it does not know their \
+          class %s. If they are, name %s in memberlist.cache-eviction.local-managers. Do not if \
+          that class is a decorator which needs a tenant or a request, because evictions arrive \
+          without one. If all instances use one store, name it in \
+          memberlist.cache-eviction.shared-store-managers. To leave the caches out, name them in \
+          memberlist.cache-eviction.exclude\
+          """
+              .formatted(
+                  caches.isEmpty() ? "of a manager " : caches + " ",
+                  type.getName(),
+                  manager == null ? "their manager's bean" : "their manager '" + manager + "'"));
       this.caches = caches;
+      this.type = type;
+      this.manager = manager;
     }
   }
 
@@ -46,14 +57,19 @@ public final class UnknownKinds {
     this.managers = managers;
   }
 
-  /** Checks the caches that are not shared at the end of startup. */
+  /** Checks the caches that the managers list and that are not shared, once all beans exist. */
   public void start(Collection<String> leftOut) {
-    var unknown =
-        leftOut.stream()
-            .filter(name -> managers.cachesNamed(name).stream().anyMatch(this::isUnknown))
-            .toList();
-    if (!unknown.isEmpty()) {
-      throw new RefusedException(unknown);
+    for (var manager : managers.all()) {
+      var unknown = new TreeMap<String, Cache>();
+      for (var name : leftOut) {
+        managers.cachesNamed(name, List.of(manager)).stream()
+            .filter(this::isUnknown)
+            .forEach(cache -> unknown.put(name, cache));
+      }
+      if (!unknown.isEmpty()) {
+        var type = unknown.firstEntry().getValue().getClass();
+        throw new RefusedException(unknown.keySet(), type, managers.beanNameOf(manager));
+      }
     }
     started = true;
   }
@@ -61,8 +77,9 @@ public final class UnknownKinds {
   /** Checks a cache that is not shared. Runs on every hit of such a cache. */
   public void leftOut(String name, Cache cache) {
     if (started && !accepted.contains(name)) {
-      if (isUnknown(Decorators.unwrap(cache))) {
-        throw new RefusedException(List.of(name));
+      var store = Decorators.unwrap(cache);
+      if (isUnknown(store)) {
+        throw new RefusedException(List.of(name), store.getClass(), null);
       }
       accepted.add(name);
     }
@@ -72,22 +89,39 @@ public final class UnknownKinds {
     accepted.addAll(refusal.caches);
   }
 
+  /** Returns the refusal with the name of the manager that was asked, unless it has one. */
+  public RefusedException naming(CacheManager asked, RefusedException refusal) {
+    return refusal.manager != null
+        ? refusal
+        : new RefusedException(refusal.caches, refusal.type, managers.beanNameOf(asked));
+  }
+
   /**
-   * Asks a manager of the application's own class for caches, so that one which it creates on
-   * demand is refused by {@link #start} instead of at a request.
+   * Refuses a manager of an unknown class that has no cache yet, if the first would be refused. It
+   * asks for one, and removes that again from the managers that allow it.
    */
-  public void probe(CacheManager manager, Supplier<Stream<String>> names) {
-    var type =
-        manager instanceof Intercepted proxy
-            ? proxy.getWrappedObject().getClass()
-            : manager.getClass();
+  public void probe(CacheManager manager) {
+    var type = ClassUtils.getUserClass(CacheManagers.unwrap(manager));
+    if (type.getName().startsWith("org.springframework.")
+        || Stores.isOfDataGrid(type)
+        || managers.isDeclared(manager)) {
+      return;
+    }
+    Cache cache;
     try {
-      if (!type.getName().startsWith("org.springframework.")
-          && !managers.isOfSharedStore(manager)) {
-        names.get().forEach(manager::getCache);
-      }
+      cache = manager.getCacheNames().isEmpty() ? manager.getCache(PROBE) : null;
     } catch (RuntimeException _) {
-      // It needs a request or a tenant.
+      return; // It needs a request or a tenant, or knows the names of its caches.
+    }
+    if (cache != null) {
+      var store = Decorators.unwrap(cache);
+      boolean isShareable =
+          managers.isLocal(store)
+              || managers.cachesNamed(PROBE).stream().anyMatch(managers::isLocal);
+      if (!isShareable && isUnknown(store)) {
+        throw new RefusedException(List.of(), store.getClass(), managers.beanNameOf(manager));
+      }
+      managers.all().forEach(each -> Stores.removeIfPossible(each, PROBE));
     }
   }
 

@@ -11,13 +11,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.interceptor.SimpleKey;
 
-/** What a cache remembers of misses and evictions is bounded, and errs towards a load. */
+/** What an instance remembers of misses and evictions is bounded, and errs towards a load. */
 class MissesTest {
 
   private static final int MOST = Misses.BUCKETS * Misses.MOST_IN_BUCKET;
 
   private final AtomicLong now = new AtomicLong();
-  private final Copies copies = new Copies("prices", now::get, () -> false);
+  private final Copies.Memory memory = new Copies.Memory();
+  private final Copies copies = cache("prices");
+
+  private Copies cache(String name) {
+    return new Copies(name, memory, now::get, () -> false);
+  }
 
   private void miss(Object key) {
     copies.misses().add(KeyCodec.fingerprint(key), copies.moment());
@@ -73,6 +78,42 @@ class MissesTest {
     assertThat(isOutdated(start, "tea")).isTrue();
     assertThat(copies.forgotten()).isOne();
     assertThat(isOutdated(copies.moment(), "tea")).isFalse();
+  }
+
+  @Test
+  void aHundredCachesRememberNoMoreEvictionsThanOne() {
+    long start = copies.moment();
+    evict("rum", 0);
+    var quiet = cache("quiet");
+
+    for (int tenant = 0; tenant < 100; tenant++) {
+      var other = cache("tenant-" + tenant);
+      IntStream.range(0, 200).forEach(other::changed);
+    }
+
+    assertThat(isOutdated(start, "tea")).as("a cache whose eviction is forgotten").isTrue();
+    assertThat(copies.forgotten()).isOne();
+    assertThat(quiet.isOutdated(0, "tea", () -> 7)).as("a cache without one").isFalse();
+  }
+
+  @Test
+  void norMoreMisses() {
+    var tenants = IntStream.range(0, 100).mapToObj(it -> cache("tenant-" + it)).toList();
+
+    tenants.forEach(it -> IntStream.range(0, 1_000).forEach(key -> it.misses().add(key, 0)));
+
+    assertThat(tenants.stream().mapToLong(Copies::forgotten).sum()).isEqualTo(100_000 - MOST);
+  }
+
+  @Test
+  void aFloodOfMissesInOneCacheSparesThoseOfAnother() {
+    IntStream.range(0, 1_000).forEach(this::miss);
+    var tokens = cache("revoked-tokens");
+
+    IntStream.range(0, 10 * MOST).forEach(key -> tokens.misses().add(KeyCodec.fingerprint(key), 0));
+
+    assertThat(IntStream.range(0, 1_000)).allMatch(this::isAnswered);
+    assertThat(IntStream.range(9 * MOST, 10 * MOST)).noneMatch(this::isAnswered);
   }
 
   @Test
