@@ -21,7 +21,7 @@ final class Duties {
   Duties(Shared shared, Runnable askAll) {
     this.shared = shared;
     this.askAll = askAll;
-    role = new Duty(shared, null, askAll);
+    role = new Duty(shared, DutyId.COORDINATOR, askAll);
     all = List.of(role);
   }
 
@@ -32,7 +32,7 @@ final class Duties {
           "%s jobs have been added, so %s cannot be; run it on the coordinator without adding it"
               .formatted(RunHistory.MOST_JOBS, job));
     }
-    duty = duty != null ? duty : new Duty(shared, job, askAll);
+    duty = duty != null ? duty : new Duty(shared, new DutyId.OfJob(job), askAll);
     duty.line.schedule(schedule);
     duty.removed(false);
     if (jobs.put(job, duty) == null) {

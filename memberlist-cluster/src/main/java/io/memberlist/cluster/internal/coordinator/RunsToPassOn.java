@@ -2,6 +2,7 @@ package io.memberlist.cluster.internal.coordinator;
 
 import io.memberlist.channel.Channel;
 import io.memberlist.cluster.internal.coordinator.CoordinatorMessage.Waiting;
+import io.memberlist.cluster.internal.coordinator.DutyId.OfJob;
 import io.memberlist.cluster.internal.standing.QuorumGuard;
 import java.util.List;
 import java.util.Set;
@@ -100,10 +101,9 @@ final class RunsToPassOn {
    * supports that, remains a candidate to run the job, and has the same schedule.
    */
   private boolean canAdopt(Peer peer) {
-    var job = line.job();
     return peer.status != null
         && peer.status.adopts()
         && line.isStaying(peer)
-        && (job == null || line.hasSameSchedule(peer.status, job));
+        && (!(line.duty() instanceof OfJob(var job)) || line.hasSameSchedule(peer.status, job));
   }
 }

@@ -5,7 +5,7 @@ import io.memberlist.cluster.internal.standing.QuorumGuard;
 import java.util.concurrent.Executor;
 
 /**
- * The settings and services shared by the elections for the coordinator role and for each job.
+ * The settings and services shared by all duties.
  *
  * @param inTurn runs a task serialized with the handling of election messages, and re-evaluates all
  *     those elections before and after it

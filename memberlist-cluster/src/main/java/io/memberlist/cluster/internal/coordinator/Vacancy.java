@@ -3,10 +3,9 @@ package io.memberlist.cluster.internal.coordinator;
 import static io.memberlist.internal.UntrustedText.escape;
 
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how long one job, or the coordinator role, has been without an elected instance, and
+ * Measures how long one duty has been without an elected instance, and
  * warns when that is unusually long.
  */
 final class Vacancy {
@@ -15,20 +14,20 @@ final class Vacancy {
 
   private final CoordinatorSettings settings;
   private final Candidates candidates;
-  private final @Nullable String job;
+  private final DutyId duty;
   private boolean vacant;
   private long since;
   private boolean warned;
   private volatile long lengthNanos;
 
-  Vacancy(CoordinatorSettings settings, Candidates candidates, @Nullable String job) {
-    this.job = job;
+  Vacancy(CoordinatorSettings settings, Candidates candidates, DutyId duty) {
+    this.duty = duty;
     this.settings = settings;
     this.candidates = candidates;
   }
 
   /**
-   * Updates how long no instance has held the job or coordinator role, and warns once if that is
+   * Updates how long no instance has held the duty, and warns once if that is
    * unusually long.
    *
    * @param quietly suppresses the warning for a job, because the lack of a coordinator has already
@@ -36,7 +35,7 @@ final class Vacancy {
    */
   void update(boolean occupied, boolean majority, long now, boolean quietly) {
     if (occupied) {
-      if (warned && job == null) {
+      if (warned && duty.isCoordinator()) {
         Election.LOG.info("There is a coordinator again, after {} s", length().toSeconds());
       }
       reset();
@@ -47,15 +46,15 @@ final class Vacancy {
     lengthNanos = now - since;
     if (!warned && now - since >= settings.settleNanos() + GRACE_NANOS) {
       warned = true;
-      if (job == null) {
+      if (duty.isCoordinator()) {
         Election.LOG.warn(
             "There has been no coordinator for {} s, so its jobs do not run: {}",
             length().toSeconds(),
             why(majority));
       } else if (!quietly) {
         Election.LOG.warn(
-            "No instance has taken the job {} for {} s: {}",
-            job,
+            "No instance has taken {} for {} s: {}",
+            duty,
             length().toSeconds(),
             why(majority));
       }
@@ -79,7 +78,7 @@ final class Vacancy {
             + others;
   }
 
-  /** Returns whether the job or coordinator role has been vacant long enough for a warning. */
+  /** Returns whether the duty has been vacant long enough for a warning. */
   boolean isLong() {
     return warned;
   }
@@ -91,7 +90,7 @@ final class Vacancy {
   }
 
   /**
-   * Returns for how long no instance has held the job or coordinator role. May be called from any
+   * Returns for how long no instance has held the duty. May be called from any
    * thread.
    */
   Duration length() {
