@@ -108,6 +108,11 @@
               <targetClasses>
                 <class>io.memberlist.cluster.internal.coordinator.Succession</class>
                 <class>io.memberlist.cluster.internal.coordinator.DueTimes</class>
+                <class>io.memberlist.cluster.internal.coordinator.DutyView</class>
+                <class>io.memberlist.cluster.internal.coordinator.Fates</class>
+                <class>io.memberlist.cluster.internal.coordinator.RunStarter</class>
+                <class>io.memberlist.cluster.internal.coordinator.InheritedRuns</class>
+                <class>io.memberlist.cluster.internal.coordinator.UnfinishedRuns</class>
                 <class>io.memberlist.cluster.internal.coordinator.JoinWait</class>
                 <class>io.memberlist.cluster.internal.runnow.RunRequests</class>
               </targetClasses>

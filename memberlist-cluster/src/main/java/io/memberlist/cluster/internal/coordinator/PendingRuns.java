@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingRuns {
 
+  static final int MOST_PER_JOB = 1000;
+
   private final Map<String, Deque<DueTime>> queues = new LinkedHashMap<>();
 
   /**

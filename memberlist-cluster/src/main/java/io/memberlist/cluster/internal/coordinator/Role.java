@@ -1,16 +1,13 @@
 package io.memberlist.cluster.internal.coordinator;
 
 /**
- * An instance's state in the election for one duty, as it reports it to its
- * peers. The ordinal is the value on the wire.
+ * An instance's state in the election for one duty, as it reports it to its peers. The ordinal is
+ * the value on the wire.
  */
 enum Role {
   /** The instance is a candidate for the duty. */
   WAITING,
-  /**
-   * The instance ranks first and could take the duty, and asks the holder to
-   * hand it over.
-   */
+  /** The instance ranks first and could take the duty, and asks the holder to hand it over. */
   WANTING,
   /** The instance holds the duty. */
   HOLDING,

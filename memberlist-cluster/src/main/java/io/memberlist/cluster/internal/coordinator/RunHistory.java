@@ -123,6 +123,12 @@ final class RunHistory {
     series.put(run.job(), own);
   }
 
+  /** Records that a run has ended or is given up, and tells the peers. */
+  void reportEnd(Run run) {
+    add(run.end());
+    candidates.tell(run.end());
+  }
+
   boolean isRunning(String job) {
     var run = latest(job);
     return run != null && !run.ended();

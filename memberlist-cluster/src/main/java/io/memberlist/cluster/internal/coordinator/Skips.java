@@ -8,38 +8,18 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Reports and counts work that does not run. Thread-safe. */
 final class Skips {
 
-  /**
-   * Why a scheduled run is skipped.
-   *
-   * @param expected whether the skip is part of an ordinary start, rollout or stop, and so is
-   *     logged at INFO instead of WARN
-   */
-  record Reason(String text, boolean expected) {
-    static Reason lost(String text) {
-      return new Reason(text, false);
-    }
-
-    static Reason expected(String text) {
-      return new Reason(text, true);
-    }
-  }
-
   private static final String SKIPPED = "Skipped {}, due at {}: {}";
 
   private static final String SKIPPED_CALL = "Skipped the deferred call {}: {}";
 
   private final AtomicLong count = new AtomicLong();
 
-  void dueTime(String job, long due, String why) {
-    dueTime(job, due, Reason.lost(why));
-  }
-
-  void dueTime(String job, long due, Reason why) {
+  void dueTime(String job, long due, SkipReason why) {
     count.incrementAndGet();
-    if (why.expected) {
-      Election.LOG.info(SKIPPED, escape(job), Instant.ofEpochMilli(due), why.text);
+    if (why.expected()) {
+      Election.LOG.info(SKIPPED, escape(job), Instant.ofEpochMilli(due), why.text());
     } else {
-      Election.LOG.warn(SKIPPED, escape(job), Instant.ofEpochMilli(due), why.text);
+      Election.LOG.warn(SKIPPED, escape(job), Instant.ofEpochMilli(due), why.text());
     }
   }
 

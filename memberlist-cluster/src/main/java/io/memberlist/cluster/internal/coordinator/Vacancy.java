@@ -5,8 +5,8 @@ import static io.memberlist.internal.UntrustedText.escape;
 import java.time.Duration;
 
 /**
- * Measures how long one duty has been without an elected instance, and
- * warns when that is unusually long.
+ * Measures how long one duty has been without an elected instance, and warns when that is unusually
+ * long.
  */
 final class Vacancy {
 
@@ -27,8 +27,7 @@ final class Vacancy {
   }
 
   /**
-   * Updates how long no instance has held the duty, and warns once if that is
-   * unusually long.
+   * Updates how long no instance has held the duty, and warns once if that is unusually long.
    *
    * @param quietly suppresses the warning for a job, because the lack of a coordinator has already
    *     been logged
@@ -53,10 +52,7 @@ final class Vacancy {
             why(majority));
       } else if (!quietly) {
         Election.LOG.warn(
-            "No instance has taken {} for {} s: {}",
-            duty,
-            length().toSeconds(),
-            why(majority));
+            "No instance has taken {} for {} s: {}", duty, length().toSeconds(), why(majority));
       }
     }
   }
@@ -89,10 +85,7 @@ final class Vacancy {
     lengthNanos = 0;
   }
 
-  /**
-   * Returns for how long no instance has held the duty. May be called from any
-   * thread.
-   */
+  /** Returns for how long no instance has held the duty. May be called from any thread. */
   Duration length() {
     return Duration.ofNanos(lengthNanos);
   }
