@@ -12,8 +12,9 @@
  * <p>{@code EarlyProxies} guards beans in a circular reference. {@code ManualRuns} serves {@code
  * runNow}, which the endpoint offers through {@code JobOperations}. {@code DirectCalls} decides
  * what becomes of the calls that no scheduler makes, and {@code JobTimes} tracks when a job should
- * have started. {@code SoleInstance}, in the parent package, lets a test's only instance run jobs
- * without an election.
+ * have started. {@code RepeatingTasks} finds the tasks that the scheduler has lost, and {@code
+ * Interruption} tells the election when Spring stops waiting for runs. {@code SoleInstance}, in the
+ * package {@code instances}, lets a test's only instance run jobs without an election.
  */
 @NullMarked
 package io.memberlist.spring.internal.jobs;
