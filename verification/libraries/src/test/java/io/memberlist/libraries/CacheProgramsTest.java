@@ -27,8 +27,8 @@ import org.springframework.cache.CacheManager;
 
 /**
  * The ordinary programs that use a shared cache, with the loads, hits and stale reads that each
- * must show on three instances. Add a program here before you change a rule of {@code Copies}, so
- * that no cure trades one for another unseen.
+ * must show on three instances. Add a program here before you change {@code PutKind} or {@code
+ * ClearKind}, so that no cure trades one for another unseen.
  *
  * <p>{@code @Cacheable} names the caches "prices" and "names", and {@code @CachePut} "filled".
  * "users" is filled by hand, and "countries" is a table.

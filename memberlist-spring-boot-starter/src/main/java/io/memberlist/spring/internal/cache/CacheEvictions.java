@@ -3,7 +3,6 @@ package io.memberlist.spring.internal.cache;
 import io.memberlist.Memberlist;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.Gap;
-import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.EvictionChannel;
 import io.memberlist.cluster.internal.eviction.EvictionSender;
 import io.memberlist.cluster.internal.eviction.Reloading;
@@ -12,22 +11,18 @@ import io.memberlist.spring.cluster.ClusterEventPublisher;
 import io.memberlist.spring.internal.beans.Listeners;
 import io.memberlist.spring.internal.cache.hibernate.SecondLevel;
 import io.memberlist.spring.internal.cache.shared.CacheAnnotations;
-import io.memberlist.spring.internal.cache.shared.CacheNames;
 import io.memberlist.spring.internal.cache.shared.LiveCaches;
 import io.memberlist.spring.internal.cache.shared.SharedCache;
 import io.memberlist.spring.internal.cache.shared.SharedCaches;
 import io.memberlist.spring.internal.cache.stores.Stores;
 import io.memberlist.spring.internal.config.MockedNodes;
-import io.memberlist.spring.internal.events.ClusterEventCounts;
 import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
 import io.memberlist.spring.internal.events.ClusterEvents;
 import io.memberlist.spring.internal.node.access.NodeUser;
 import io.memberlist.spring.internal.node.tags.Identity;
 import io.memberlist.spring.internal.status.CacheStatus;
 import io.memberlist.spring.internal.status.FeatureStatus;
-import io.memberlist.spring.internal.transaction.CommitRepeats;
 import io.memberlist.spring.internal.transaction.EventOrder;
-import io.memberlist.spring.internal.transaction.HeldEvictions;
 import io.memberlist.spring.internal.transaction.TransactionManagers;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,8 +35,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -61,10 +54,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
 
 /**
- * Proxies the cache managers and shared caches, to repeat their evictions on the other members.
- * {@code Copies} says which puts count. Within a transaction the eviction is sent at its end, so
- * that the others cannot reload the old value. Within a reactive transaction it is sent at once and
- * again after the commit.
+ * Proxies the cache managers and shared caches, and connects them to the channel of evictions. An
+ * eviction goes from {@code CacheCalls} through {@code ChangeSender} to {@link EvictionOutlet}.
  *
  * <p>This class is marked as AOP infrastructure, because an aspect would otherwise fail to proxy
  * it.
@@ -81,8 +72,6 @@ public final class CacheEvictions
         NodeUser,
         FeatureStatus {
 
-  private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
-
   private final Supplier<List<ClusterEventPublisher>> publishers;
   private final Supplier<Iterable<CacheManager>> managers;
   private final DeclaredManagers declared;
@@ -91,24 +80,17 @@ public final class CacheEvictions
   private final CacheAnnotations annotations;
   private final CacheBeans cacheBeans;
   private final EvictionSender outbox;
-  private final CommitRepeats repeats = new CommitRepeats(this::send);
-  private final EventOrder order = new EventOrder(repeats, this::schedule);
-  private final HeldEvictions held = new HeldEvictions(this::sendFirst);
+  private final EvictionOutlet outlet;
+  private final EventOrder order;
   private final Startup startup = new Startup(this::dropEarlyEntries);
   private final ClearHistory clears = new ClearHistory();
   private final AtomicLong waitTimeouts = new AtomicLong();
   private ApplicationEventPublisher listeners = event -> {};
-  private @Nullable BeanFactory beans;
+  private @Nullable ConfigurableListableBeanFactory beans;
   private volatile @Nullable ClearNotices notices;
   private volatile @Nullable EvictionChannel channel;
   private volatile @Nullable JCacheUsers jcacheUsers;
   private boolean hasDroppedEarlyEntries;
-
-  /** The counters of cluster events, which evictions share once the publisher is known. */
-  private volatile ClusterEventCounts counts = new ClusterEventCounts();
-
-  /** True if the checks at startup found that no evictions can be sent. */
-  private volatile boolean off;
 
   /**
    * Creates the post-processor.
@@ -145,10 +127,12 @@ public final class CacheEvictions
       Supplier<Iterable<CacheManager>> managers,
       EvictionSender outbox) {
     this.outbox = outbox;
+    this.outlet = new EvictionOutlet(outbox);
+    this.order = new EventOrder(outlet.repeats(), this::schedule);
     this.declared = declared;
     this.publishers = publishers;
     this.managers = managers;
-    this.caches = new SharedCaches(names, excluded, new Host());
+    this.caches = new SharedCaches(names, excluded, outlet, new Host());
     caches.watch(name -> {}, this::forget);
     this.liveCaches = new LiveCaches(caches);
     this.annotations = new CacheAnnotations(caches);
@@ -181,8 +165,8 @@ public final class CacheEvictions
 
   @Override
   public void setBeanFactory(BeanFactory beans) {
-    this.beans = beans;
     if (beans instanceof ConfigurableListableBeanFactory all) {
+      this.beans = all;
       cacheBeans.install(all);
     }
   }
@@ -197,7 +181,7 @@ public final class CacheEvictions
 
   @Override
   public Object postProcessBeforeInitialization(Object bean, String beanName) {
-    SecondLevel.prepare(bean, caches, this::send);
+    SecondLevel.prepare(bean, caches, outlet::sendNow);
     return bean;
   }
 
@@ -207,7 +191,7 @@ public final class CacheEvictions
     if (users != null) {
       users.check(beanName, bean);
     }
-    repeats.watch(bean);
+    outlet.repeats().watch(bean);
     TransactionManagers.watchBlocking(bean);
     TransactionManagers.watchNesting(bean);
     return cacheBeans.initialized(bean, beanName);
@@ -223,54 +207,41 @@ public final class CacheEvictions
       return;
     }
     startup.beansExist(beans);
-    if (beans instanceof ConfigurableListableBeanFactory all) {
-      repeats.watchExisting(all);
-      TransactionManagers.watchExistingNesting(all);
+    outlet.repeats().watchExisting(beans);
+    TransactionManagers.watchExistingNesting(beans);
+    if (findCaches(beans)) {
+      openChannel(beans);
+    } else {
+      outlet.switchOff();
     }
+  }
+
+  /** Intercepts the annotations and checks the setup. Returns false if nothing can be shared. */
+  private boolean findCaches(ConfigurableListableBeanFactory beans) {
     managers.get().forEach(caches::add);
     declared.resolve(beans, caches.managers());
-    if (beans instanceof ConfigurableListableBeanFactory all) {
-      // This call waits if Hibernate is starting in the background. Its regions are needed below.
-      UnsharedCaches.logSecondLevel(caches, declared.ofSharedStores(), all);
-    }
+    var checks = new StartupChecks(caches, beans);
+    // This call waits if Hibernate is starting in the background. Its regions are needed below.
+    checks.checkSecondLevel(declared.ofSharedStores());
     var aspects = beans.getBeanProvider(AbstractCacheInvoker.class).stream().toList();
-    if (aspects.isEmpty() && !managers.get().iterator().hasNext() && !caches.hasRegions()) {
-      log.warn(
-          "memberlist.cache-eviction.enabled is true, but there is no CacheManager. Only Spring's"
-              + " caches and Hibernate's second-level cache are shared, not those that the"
-              + " application builds by itself: add @EnableCaching and spring-boot-starter-cache");
-      off = true;
-      return;
+    boolean hasManager = managers.get().iterator().hasNext();
+    if (!checks.canShare(!aspects.isEmpty(), hasManager, !publishers.get().isEmpty())) {
+      return false;
     }
-    var found = publishers.get();
-    if (found.isEmpty()) {
-      log.warn(
-          "memberlist.cache-eviction.enabled is true, but evictions cannot reach other members"
-              + " without cluster events: set memberlist.cluster-events.enabled=true");
-      off = true;
-      return;
+    checks.refuseUnknownKinds();
+    aspects.forEach(aspect -> annotations.install(aspect, beans));
+    managers.get().forEach(cacheBeans::requireProxy);
+    if (!Stores.JCACHE.isEmpty()) {
+      jcacheUsers = new JCacheUsers(caches, beans);
     }
-    if (aspects.isEmpty() && managers.get().iterator().hasNext()) {
-      log.info(
-          "@CacheEvict has no effect without @EnableCaching; only evictions made through the Cache"
-              + " API are sent to other members");
-    }
-    UnsharedCaches.refuseUnknownKinds(caches);
-    for (var aspect : aspects) {
-      annotations.install(aspect, beans);
-    }
-    if (beans instanceof ConfigurableListableBeanFactory all) {
-      managers.get().forEach(cacheBeans::requireProxy);
-      if (!Stores.JCACHE.isEmpty()) {
-        jcacheUsers = new JCacheUsers(caches, all);
-      }
-      CommitRepeats.requireManager(all);
-      CacheNames.check(caches, all);
-      UnsharedCaches.logLeftOut(caches);
-    }
+    checks.finish();
+    return true;
+  }
+
+  private void openChannel(BeanFactory beans) {
     var node = beans.getBeanProvider(Memberlist.class).getIfUnique();
     if (node == null || MockedNodes.isMock(node)) {
-      off = true; // A mock has no channels.
+      outlet.switchOff(); // A mock has no channels.
       return;
     }
     Identity.ifIn(listeners)
@@ -280,8 +251,10 @@ public final class CacheEvictions
           }
           identity.requireTags("cache eviction", node);
         });
-    var events = starterEventsAmong(found);
-    counts = events == null ? counts : events.counts();
+    var events = starterEventsAmong(publishers.get());
+    if (events != null) {
+      outlet.countIn(events.counts());
+    }
     var peers = new ApplicationPeers(node, caches.sharesAllLocal());
     notices = new ClearNotices(node, this, listeners);
     channel = EvictionChannel.open(node, liveCaches, peers, outbox, new Listener(events, notices));
@@ -303,7 +276,7 @@ public final class CacheEvictions
       var opened = channel;
       if (!hasDroppedEarlyEntries && opened != null && opened.isRunning()) {
         hasDroppedEarlyEntries = true;
-        caches.reloads().dropEarlyEntries();
+        caches.reloadDetector().dropEarlyEntries();
       }
     }
   }
@@ -329,19 +302,6 @@ public final class CacheEvictions
     return null;
   }
 
-  private void sendFirst(Eviction eviction) {
-    repeats.remember(eviction);
-    send(eviction);
-  }
-
-  private void send(Eviction eviction) {
-    if (off) {
-      return;
-    }
-    counts.count(Outcome.PUBLISHED, 1);
-    outbox.send(eviction);
-  }
-
   /** Returns the names of the shared caches. */
   public Set<String> names() {
     return caches.known();
@@ -354,12 +314,12 @@ public final class CacheEvictions
 
   /** Returns whether a local cache of that name is shared, or will be once it exists. */
   boolean selects(String cache) {
-    return !off && caches.selects(cache);
+    return !outlet.isOff() && caches.selects(cache);
   }
 
   @Override
   public List<CacheStatus> sharedCaches() {
-    return off ? List.of() : names().stream().map(clears::statusOf).toList();
+    return outlet.isOff() ? List.of() : names().stream().map(clears::statusOf).toList();
   }
 
   @Override
@@ -404,7 +364,7 @@ public final class CacheEvictions
 
   @Override
   public void destroy() {
-    repeats.close();
+    outlet.repeats().close();
     closeNotices();
     if (channel != null) {
       channel.close();
@@ -419,11 +379,6 @@ public final class CacheEvictions
   }
 
   private final class Host implements SharedCaches.Host {
-
-    @Override
-    public void send(Eviction eviction, boolean deferred) {
-      held.send(eviction, deferred);
-    }
 
     @Override
     public void tell(Reloading cache) {
@@ -476,7 +431,7 @@ public final class CacheEvictions
 
     @Override
     public void received() {
-      counts.count(Outcome.RECEIVED, 1);
+      outlet.counts().count(Outcome.RECEIVED, 1);
     }
 
     @Override
@@ -499,14 +454,14 @@ public final class CacheEvictions
 
     @Override
     public void nodeStarted() {
-      caches.reloads().setLeft(false);
+      caches.reloadDetector().setLeft(false);
       dropEarlyEntries();
     }
 
     @Override
     public void nodeLeft() {
       if (!liveCaches.hasEnded()) {
-        caches.reloads().setLeft(true);
+        caches.reloadDetector().setLeft(true);
       }
     }
   }

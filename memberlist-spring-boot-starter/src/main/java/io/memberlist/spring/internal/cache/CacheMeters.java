@@ -35,7 +35,7 @@ final class CacheMeters implements MeterBinder, AutoCloseable {
           new Count(
               "memberlist.cache.misses.forgotten",
               "Misses and loads that could not be followed for lack of room",
-              (bean, cache) -> bean.count(cache, it -> it.copies().forgotten())),
+              (bean, cache) -> bean.count(cache, it -> it.history().forgotten())),
           new Count(
               "memberlist.cache.puts.uncompared",
               "Puts whose value was too large or unreadable, and so evicted even an equal one",

@@ -56,7 +56,7 @@ final class SharedRegionFactory implements RegionFactory {
 
   /** Returns whether a region may be stale, because the node has left and gets no evictions. */
   boolean missesEvictions(String region) {
-    return caches.reloads().hasLeft() && shares(region);
+    return caches.reloadDetector().hasLeft() && shares(region);
   }
 
   void countKeyClear(String region) {
@@ -77,7 +77,7 @@ final class SharedRegionFactory implements RegionFactory {
 
   void sendAfterCompletion(String region, @Nullable KeyText key) {
     if (shares(region)) {
-      caches.send(new Eviction(region, key));
+      caches.sender().send(new Eviction(region, key));
     }
   }
 

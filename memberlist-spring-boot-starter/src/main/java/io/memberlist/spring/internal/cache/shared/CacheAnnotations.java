@@ -80,7 +80,7 @@ public final class CacheAnnotations {
         if (loads) {
           result.add(proxies.loadingViewOf(null, cache));
         } else {
-          result.add(put ? caches.replacing(proxies.of(null, cache)) : proxies.of(null, cache));
+          result.add(put ? proxies.replacingViewOf(cache) : proxies.of(null, cache));
         }
       }
       return result;
@@ -140,7 +140,7 @@ public final class CacheAnnotations {
     var operations = new Operations(Objects.requireNonNull(aspect.getCacheOperationSource()));
     if (beans instanceof ConfigurableListableBeanFactory all) {
       var loading = AnnotatedCaches.of(aspect, all).stream().filter(Use::loads).toList();
-      caches.reloads().annotated(loading.stream().map(Use::cache).collect(toSet()));
+      caches.reloadDetector().annotated(loading.stream().map(Use::cache).collect(toSet()));
       if (caches.sharesAllLocal()) {
         var manager = original instanceof SimpleCacheResolver it ? it.getCacheManager() : null;
         createCaches(loading, manager, beans);

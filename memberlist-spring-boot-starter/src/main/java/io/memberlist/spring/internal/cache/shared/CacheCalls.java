@@ -5,7 +5,6 @@ import io.memberlist.spring.internal.cache.keys.KeyCodec;
 import io.memberlist.spring.internal.cache.proxies.Intercepted;
 import io.memberlist.spring.internal.cache.proxies.Proxies;
 import io.memberlist.spring.internal.cache.proxies.Proxies.Call;
-import io.memberlist.spring.internal.cache.shared.Copies.Filling;
 import io.memberlist.spring.internal.cache.shared.LastRead.Kind;
 import io.memberlist.spring.internal.cache.stores.Decorators;
 import io.memberlist.spring.internal.cache.stores.Store;
@@ -17,7 +16,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 
-/** Handles the calls to the proxy of one cache, by the rules of {@link Copies}. Thread-safe. */
+/** Handles the calls to the proxy of one cache, and applies {@link PutKind}. Thread-safe. */
 final class CacheCalls implements Proxies.CacheAdvice {
 
   private final SharedCaches caches;
@@ -83,7 +82,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
   SharedCache sharedWithLoader() {
     var known = shared();
     if (known != withLoader) {
-      caches.reloads().filled(known, Filling.BY_LOADER);
+      caches.reloadDetector().filled(known, Filling.BY_LOADER);
       withLoader = known;
     }
     return known;
@@ -108,17 +107,17 @@ final class CacheCalls implements Proxies.CacheAdvice {
   private @Nullable Object evict(Call call, @Nullable Object key) throws Throwable {
     // A cache around this one is passing a received eviction on, which must not reach a store that
     // all instances use, nor a writer.
-    if (caches.changes().isApplying()) {
+    if (caches.sender().isApplying()) {
       if (!caches.managers().isSharedStore(store)) {
         shared().loads().drop(store, key);
       }
       return call.method().getReturnType() == boolean.class ? false : null;
     }
     if (key == null) {
-      return caches.changes().clear(call, List.of(shared()), caches.runners());
+      return caches.sender().clear(call, List.of(shared()), ClearKind.of(caches.runners()));
     }
-    shared().copies().misses().supersede(fingerprint(key));
-    return caches.changes().evict(call, shared(), key);
+    shared().history().misses().supersede(fingerprint(key));
+    return caches.sender().evict(call, shared(), key);
   }
 
   private @Nullable Object read(Call call, Object key) throws Throwable {
@@ -131,7 +130,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
     if (async && second instanceof Supplier<?> loader) {
       return sharedWithLoader().loads().retrieve(call, store, key, loader);
     }
-    long moment = shared().copies().moment();
+    long moment = shared().history().moment();
     var result = call.proceed();
     if (async && result instanceof CompletableFuture<?> later) {
       mayHaveLoaded(key, later, moment);
@@ -148,7 +147,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
 
   @Override
   public Cache.@Nullable ValueWrapper get(Object key) {
-    long moment = shared().copies().moment();
+    long moment = shared().history().moment();
     var found = target.get(key);
     if (found == null) {
       missed(key);
@@ -160,7 +159,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
 
   @Override
   public @Nullable Object get(Object key, @Nullable Class<?> type) {
-    long moment = shared().copies().moment();
+    long moment = shared().history().moment();
     var value = target.get(key, type);
     if (value == null) {
       readNull(key, true, moment);
@@ -173,7 +172,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
   @Override
   public @Nullable Object get(Object key, Callable<?> loader) {
     var known = sharedWithLoader();
-    long moment = known.copies().moment();
+    long moment = known.history().moment();
     var value = known.loads().get(target, store, key, loader);
     lastRead.get().note(Kind.HIT, key, value, moment);
     return value;
@@ -183,7 +182,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
   void hit(Object key, @Nullable Object value, long moment) {
     var last = lastRead.get();
     if (last.was(Kind.MISS, key)) {
-      shared().copies().misses().supersede(fingerprint(key));
+      shared().history().misses().supersede(fingerprint(key));
     }
     last.note(Kind.HIT, key, value, moment);
     mayHaveLoaded(key, value, moment);
@@ -223,8 +222,8 @@ final class CacheCalls implements Proxies.CacheAdvice {
   private void missed(Object key) {
     var known = shared();
     known.learn(key);
-    known.copies().misses().add(fingerprint(key), known.copies().moment());
-    lastRead.get().note(Kind.MISS, key, null, Copies.NEVER);
+    known.history().misses().add(fingerprint(key), known.history().moment());
+    lastRead.get().note(Kind.MISS, key, null, KeyHistory.NEVER);
   }
 
   private long fingerprint(Object key) {
@@ -233,50 +232,59 @@ final class CacheCalls implements Proxies.CacheAdvice {
 
   private @Nullable Object put(Call call, Object key, @Nullable Object value) throws Throwable {
     var known = shared();
-    var copies = known.copies();
     known.learn(key);
     var runners = caches.runners();
-    if (caches.changes().isMaking(known, key)) {
+    if (caches.sender().isMaking(known, key)) {
       // It is a @CachePut, or an outer cache has found it to be a change.
-      if (copies.misses().supersede(fingerprint(key)) && runners == Runners.ONE) {
-        caches.reloads().missAnswered(known);
+      if (known.history().misses().supersede(fingerprint(key))) {
+        caches.reloadDetector().missAnswered(known, runners);
       }
       return call.proceed();
     }
-    var miss = copies.misses().take(fingerprint(key), runners == Runners.ONE);
-    boolean loaded = miss != null && miss.answered();
-    if (loaded && runners == Runners.ONE) {
-      caches.reloads().missAnswered(known);
-    }
-    if (miss != null && loaded && miss.own()) {
-      caches
-          .reloads()
-          .filled(known, runners == Runners.ONE ? Filling.BY_REQUESTS : Filling.BY_COMMON_CODE);
-    }
+    var miss = takeMiss(known, key, runners);
     var read = lastRead.get();
     long readAt = miss != null ? miss.moment() : read.momentOf(Kind.HIT, key, value);
-    boolean replaces = call.name().equals("put");
-    boolean mayChange = replaces && !loaded && runners != Runners.ALL;
-    boolean reloaded = copies.anywhere().reloads();
-    boolean sent = mayChange && copies.isSent(runners, () -> mayBeState(key, value, read));
-    var result = sent ? caches.changes().put(call, known, false) : call.proceed();
-    if (mayChange && !sent && !reloaded) {
-      afterPut(
-          true,
-          () -> {
-            copies.unsent().add(key);
-            caches.changes().sendUnsent(known);
-          });
+    boolean ifAbsent = call.name().equals("putIfAbsent");
+    var anywhere = known.filling().anywhere();
+    var kind =
+        PutKind.of(
+            ifAbsent || (miss != null && miss.answered()),
+            runners,
+            known.filling().here(),
+            anywhere,
+            () -> countsOrPutsBack(key, value, read));
+
+    var result = kind == PutKind.CHANGE ? caches.sender().put(call, known, false) : call.proceed();
+
+    if (kind.isProvisional() && !anywhere.reloads()) {
+      afterPut(true, () -> caches.sender().putUnsent(known, key));
     }
-    read.note(Kind.PUT, key, value, copies.moment());
-    boolean isCopy =
-        miss != null
-            ? copies.areLoadedAgain() || copies.anywhere() != Filling.UNKNOWN
-            : copies.anywhere().reloads();
-    if (isCopy && readAt != Copies.NEVER) {
-      afterPut(replaces, () -> known.loads().discardIfOutdated(store, key, value, readAt));
+    read.note(Kind.PUT, key, value, known.history().moment());
+    if (readAt != KeyHistory.NEVER && isCopy(known.filling(), miss != null)) {
+      afterPut(!ifAbsent, () -> known.loads().discardIfOutdated(store, key, value, readAt));
     }
     return result;
+  }
+
+  /** Uses up the miss that a put follows, and learns from it how the cache is filled. */
+  private UnansweredMisses.@Nullable Found takeMiss(
+      SharedCache known, Object key, Runners runners) {
+    var miss = known.history().misses().take(fingerprint(key), runners == Runners.ONE);
+    if (miss != null && miss.answered()) {
+      caches.reloadDetector().missAnswered(known, runners);
+      if (miss.own()) {
+        var filling = runners == Runners.ONE ? Filling.BY_REQUESTS : Filling.BY_COMMON_CODE;
+        caches.reloadDetector().filled(known, filling);
+      }
+    }
+    return miss;
+  }
+
+  /** Returns whether a value that is put after a miss or a hit can be loaded again if dropped. */
+  private static boolean isCopy(KnownFilling filling, boolean afterMiss) {
+    return afterMiss
+        ? filling.loadsAgain() || filling.anywhere() == Filling.BY_COMMON_CODE
+        : filling.reloads();
   }
 
   /**
@@ -284,7 +292,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
    * Caffeine can show that object. For other stores, the thread's last read stands for it.
    */
   @SuppressWarnings("ReferenceEquality") // An entity may equal its old version.
-  private boolean mayBeState(Object key, @Nullable Object value, LastRead read) {
+  private boolean countsOrPutsBack(Object key, @Nullable Object value, LastRead read) {
     boolean wasHeld = read.was(Kind.HIT, key) || read.was(Kind.PUT, key);
     if (Stores.isLocal(store) ? !isKnownToHave(key) : !wasHeld) {
       return false;
@@ -296,8 +304,8 @@ final class CacheCalls implements Proxies.CacheAdvice {
     }
     long readAt =
         Math.min(read.momentOf(Kind.HIT, key, value), read.momentOf(Kind.PUT, key, value));
-    return readAt != Copies.NEVER
-        && !shared().copies().isChanged(readAt, key, Thread.currentThread().threadId());
+    return readAt != KeyHistory.NEVER
+        && !shared().history().isChanged(readAt, key, Thread.currentThread().threadId());
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.memberlist.spring.internal.cache.shared;
 
+import io.memberlist.spring.internal.cache.proxies.Intercepted;
+import io.memberlist.spring.internal.cache.proxies.Proxies;
 import io.memberlist.spring.internal.cache.stores.Decorators;
 import io.memberlist.spring.internal.cache.stores.Stores;
 import io.memberlist.spring.internal.cache.stores.UnknownKinds;
@@ -37,6 +39,22 @@ final class CacheProxies {
     return calls == null ? cache : new LoadingView(calls);
   }
 
+  /** Like {@link #of}, for {@code @CachePut}, whose put is always a change. */
+  Cache replacingViewOf(Cache cache) {
+    var proxy = of(null, cache);
+    var name = proxy.getName();
+    var shared = name == null ? null : caches.find(name);
+    return shared == null
+        ? proxy
+        : Proxies.ofRole(
+            Cache.class,
+            proxy,
+            call ->
+                call.name().equals("put") && call.arguments()[0] != null
+                    ? caches.sender().put(call, shared, true)
+                    : call.proceed());
+  }
+
   /**
    * Asks a manager for a cache, and returns its proxy or loading view. The cache may be refused
    * under another name, or by a manager behind this one, although a property covers it here.
@@ -70,7 +88,7 @@ final class CacheProxies {
         return known;
       }
     }
-    if (!caches.needsProxy(cache)) {
+    if (!needsProxy(cache)) {
       return CacheCalls.of(cache);
     }
     var calls = new CacheCalls(caches, name, cache);
@@ -79,6 +97,26 @@ final class CacheProxies {
       calls.shared().forget(before.store()); // Or each hit would add to the work of an eviction.
     }
     return calls;
+  }
+
+  /**
+   * Returns whether a cache still needs a proxy. A store such as Redis needs one too if its cache
+   * name is shared. Other members may refill their local caches from that store, so they must also
+   * evict after it has changed.
+   */
+  private boolean needsProxy(Cache cache) {
+    if (cache instanceof Intercepted) {
+      return false;
+    }
+    var name = cache.getName();
+    if (name == null || !caches.selects(name)) {
+      return false;
+    }
+    if (caches.find(name) != null || caches.isEvicted(Decorators.unwrap(cache))) {
+      return true;
+    }
+    caches.unknownKinds().leftOut(name, cache);
+    return false;
   }
 
   private @Nullable CacheCalls knownAs(@Nullable String name, Cache cache) {

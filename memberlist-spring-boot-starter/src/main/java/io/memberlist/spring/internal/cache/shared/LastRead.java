@@ -38,6 +38,8 @@ final class LastRead {
 
   /** Returns the moment before the call if it was with this very object, and otherwise never. */
   long momentOf(Kind kind, Object key, @Nullable Object value) {
-    return was(kind, key) && this.value == System.identityHashCode(value) ? moment : Copies.NEVER;
+    return was(kind, key) && this.value == System.identityHashCode(value)
+        ? moment
+        : KeyHistory.NEVER;
   }
 }

@@ -29,7 +29,7 @@ final class LoadingView implements Cache {
 
   @Override
   public @Nullable ValueWrapper get(Object key) {
-    readAt = shared.copies().moment();
+    readAt = shared.history().moment();
     var found = calls.target().get(key);
     if (found == null) {
       missed(key);
@@ -41,7 +41,7 @@ final class LoadingView implements Cache {
 
   @Override
   public @Nullable CompletableFuture<?> retrieve(Object key) {
-    readAt = shared.copies().moment();
+    readAt = shared.history().moment();
     var found = calls.target().retrieve(key);
     if (found == null) {
       missed(key);
@@ -57,7 +57,7 @@ final class LoadingView implements Cache {
   /** The key is learnt now, so that an eviction during the load can be read. */
   private void missed(Object key) {
     shared.learn(key);
-    readAt = shared.copies().moment();
+    readAt = shared.history().moment();
     reader = Thread.currentThread().threadId();
   }
 

@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.cache.shared;
 
-import io.memberlist.cluster.internal.CodeRun.Runners;
 import io.memberlist.spring.internal.cache.proxies.Proxies;
 import io.memberlist.spring.internal.cache.proxies.Proxies.Call;
 import io.memberlist.spring.internal.cache.stores.Stores;
@@ -71,7 +70,7 @@ final class ManagerCalls implements Proxies.Advice {
         .forEach(resetBefore::add);
     var names = shared.stream().filter(resetBefore::contains).toList();
     try {
-      return caches.changes().clear(call, caches.named(names), caches.runners());
+      return caches.sender().clear(call, caches.named(names), ClearKind.of(caches.runners()));
     } finally {
       caches.sendReset(beanName, names);
     }
@@ -81,12 +80,12 @@ final class ManagerCalls implements Proxies.Advice {
     if (!caches.isShared(name)) {
       var result = call.proceed();
       if (Stores.createsLocalCaches((CacheManager) call.target()) && caches.selects(name)) {
-        caches.changes().sendClear(name); // Other instances may have created it.
+        caches.sender().sendClear(name); // Other instances may have created it.
       }
       return result;
     }
     // A removal always travels, because nothing is kept that could send it later.
-    var result = caches.changes().clear(call, caches.named(List.of(name)), Runners.ONE);
+    var result = caches.sender().clear(call, caches.named(List.of(name)), ClearKind.CHANGE);
     resetBefore.remove(name);
     caches.removed(name);
     return result;

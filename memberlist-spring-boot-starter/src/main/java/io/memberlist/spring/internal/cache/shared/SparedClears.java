@@ -21,7 +21,7 @@ final class SparedClears {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
   private final SharedCache cache;
-  private final Changes changes;
+  private final ChangeSender sender;
   private final SharedCaches.Host host;
 
   /** Announces the clear that is due on this instance. Null if none is. */
@@ -36,8 +36,8 @@ final class SparedClears {
         catchUp();
       });
 
-  SparedClears(SharedCache cache, Changes changes, SharedCaches.Host host) {
-    this.changes = changes;
+  SparedClears(SharedCache cache, ChangeSender sender, SharedCaches.Host host) {
+    this.sender = sender;
     this.cache = cache;
     this.host = host;
   }
@@ -80,7 +80,7 @@ final class SparedClears {
       announcement.run();
     }
     if (dueOnOthers.getAndSet(false)) {
-      changes.sendClear(cache.name());
+      sender.sendClear(cache.name());
     }
   }
 }

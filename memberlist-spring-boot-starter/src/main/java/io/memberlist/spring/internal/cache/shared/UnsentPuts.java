@@ -34,7 +34,7 @@ final class UnsentPuts {
     long now = clock.getAsLong();
     var keys =
         puts.stream()
-            .filter(put -> Math.abs(now - put.at) <= Misses.ANSWER_NANOS)
+            .filter(put -> Math.abs(now - put.at) <= UnansweredMisses.ANSWER_NANOS)
             .map(Put::key)
             .distinct()
             .toList();

@@ -2,10 +2,14 @@
  * The caches whose evictions are repeated. {@code SharedCaches} detects local changes through
  * proxies, and {@code LiveCaches} applies those of other members.
  *
- * <p>{@code Copies} has the rules for puts, for loads that overlap an eviction, and for entries
- * from before the start. {@code CacheCalls} applies them to the {@code Cache} API, and {@code
- * LoadingView} to {@code @Cacheable}. {@code Digest} compares values, and {@code Loads.drop} is the
- * one way in which a copy is removed.
+ * <ul>
+ *   <li>{@code CacheCalls} sees the calls of the {@code Cache} API, and {@code LoadingView} those
+ *       of {@code @Cacheable}.
+ *   <li>{@code PutKind} and {@code ClearKind} decide what reaches other instances, from what {@code
+ *       ReloadDetector} knows. {@code ChangeSender} sends it, and {@code Digest} compares values.
+ *   <li>{@code KeyHistory} tells whether a load has overlapped an eviction, and {@code
+ *       RunningLoads.drop} is the one way in which a copy is removed.
+ * </ul>
  */
 @NullMarked
 package io.memberlist.spring.internal.cache.shared;

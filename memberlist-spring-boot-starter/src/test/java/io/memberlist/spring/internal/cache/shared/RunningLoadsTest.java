@@ -22,7 +22,7 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 
 /** Evictions that arrive while {@code @Cacheable(sync = true)} loads a value. */
-class LoadsTest {
+class RunningLoadsTest {
 
   private final SharedCaches caches = new SharedCaches(Set.of("prices"), Set.of(), (_, _) -> {});
 

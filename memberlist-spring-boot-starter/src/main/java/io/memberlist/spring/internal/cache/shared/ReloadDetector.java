@@ -1,7 +1,7 @@
 package io.memberlist.spring.internal.cache.shared;
 
+import io.memberlist.cluster.internal.CodeRun.Runners;
 import io.memberlist.cluster.internal.eviction.Reloading;
-import io.memberlist.spring.internal.cache.shared.Copies.Filling;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,10 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out which caches {@linkplain Copies reload}, from annotations, calls and other members, and
- * drops their copies from the times at which no eviction can arrive. Thread-safe.
+ * Finds out which caches {@linkplain KnownFilling reload}, from annotations, calls and other
+ * members, and drops their copies from the times at which no eviction can arrive. Thread-safe.
  */
-public final class Reloads {
+public final class ReloadDetector {
 
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
@@ -33,7 +33,7 @@ public final class Reloads {
   private boolean hasForgotten;
   private volatile boolean left;
 
-  Reloads(SharedCaches caches, SharedCaches.Host host) {
+  ReloadDetector(SharedCaches caches, SharedCaches.Host host) {
     this.caches = caches;
     this.host = host;
   }
@@ -41,9 +41,9 @@ public final class Reloads {
   /** Tells a cache that has just been shared what is known of it. */
   synchronized void inform(SharedCache cache) {
     cache
-        .copies()
+        .filling()
         .filledHere(annotated.contains(cache.name()) ? Filling.BY_LOADER : Filling.UNKNOWN);
-    cache.copies().filledElsewhere(heard.getOrDefault(cache.name(), Filling.UNKNOWN));
+    cache.filling().filledElsewhere(heard.getOrDefault(cache.name(), Filling.UNKNOWN));
   }
 
   /** Notes the names in the annotations that load, such as {@code @Cacheable}. */
@@ -54,7 +54,7 @@ public final class Reloads {
 
   /** Notes how this instance fills a cache. */
   void filled(SharedCache cache, Filling filling) {
-    if (!cache.copies().filledHere(filling)) {
+    if (!cache.filling().filledHere(filling)) {
       return;
     }
     if (isNews(cache)) {
@@ -67,9 +67,9 @@ public final class Reloads {
     }
   }
 
-  /** Notes that a request's put has answered a miss, on whichever thread. */
-  void missAnswered(SharedCache cache) {
-    if (cache.copies().missAnswered()) {
+  /** Notes that a put has answered a miss, on whichever thread. Only a request's shows copies. */
+  void missAnswered(SharedCache cache, Runners runners) {
+    if (runners == Runners.ONE && cache.filling().missAnswered()) {
       cache.sparedClears().catchUp();
     }
   }
@@ -78,18 +78,18 @@ public final class Reloads {
   List<Reloading> news() {
     return caches.named(caches.known()).stream()
         .filter(this::isNews)
-        .map(Reloads::noticeOf)
+        .map(ReloadDetector::noticeOf)
         .toList();
   }
 
   private boolean isNews(SharedCache cache) {
-    return cache.copies().here().reloads()
+    return cache.filling().here().reloads()
         && caches.selects(cache.name())
         && !(caches.sharesAllLocal() && annotated.contains(cache.name()));
   }
 
   private static Reloading noticeOf(SharedCache cache) {
-    return new Reloading(cache.name(), cache.copies().here() == Filling.BY_LOADER);
+    return new Reloading(cache.name(), cache.filling().here() == Filling.BY_LOADER);
   }
 
   /** Notes that a cache reloads on another member, and sends the puts that came too early. */
@@ -111,7 +111,7 @@ public final class Reloads {
     for (var cache : caches.named(List.of(notice.cache()))) {
       inform(cache);
       cache.sparedClears().catchUp();
-      caches.changes().sendUnsent(cache);
+      caches.sender().sendUnsent(cache);
     }
   }
 
@@ -124,7 +124,7 @@ public final class Reloads {
       if (cache.mayHaveEntries()) {
         keptAtStart.add(cache.name()); // First, because a loader may be found at any time.
       }
-      if (cache.copies().here() == Filling.BY_LOADER) {
+      if (cache.filling().here() == Filling.BY_LOADER) {
         cache.incoming().clearStores();
         if (keptAtStart.remove(cache.name())) {
           dropped.add(cache.name());
@@ -147,7 +147,7 @@ public final class Reloads {
     if (leaves) {
       for (var cache : caches.named(caches.names())) {
         cache.incoming().clearRegions();
-        if (cache.copies().anywhere().reloads()) {
+        if (cache.filling().reloads()) {
           cache.incoming().clearStores();
         }
       }

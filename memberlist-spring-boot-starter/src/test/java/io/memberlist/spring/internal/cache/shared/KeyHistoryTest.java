@@ -12,33 +12,33 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.interceptor.SimpleKey;
 
 /** What an instance remembers of misses and evictions is bounded, and errs towards a load. */
-class MissesTest {
+class KeyHistoryTest {
 
-  private static final int MOST = Misses.BUCKETS * Misses.MOST_IN_BUCKET;
+  private static final int MOST = UnansweredMisses.BUCKETS * UnansweredMisses.MOST_IN_BUCKET;
 
   private final AtomicLong now = new AtomicLong();
-  private final Copies.Memory memory = new Copies.Memory();
-  private final Copies copies = cache("prices");
+  private final KeyHistory.Memory memory = new KeyHistory.Memory();
+  private final KeyHistory history = cache("prices");
 
-  private Copies cache(String name) {
-    return new Copies(name, memory, now::get, () -> false);
+  private KeyHistory cache(String name) {
+    return new KeyHistory(name, memory, now::get, () -> false);
   }
 
   private void miss(Object key) {
-    copies.misses().add(KeyCodec.fingerprint(key), copies.moment());
+    history.misses().add(KeyCodec.fingerprint(key), history.moment());
   }
 
   private boolean isAnswered(Object key) {
-    var found = copies.misses().take(KeyCodec.fingerprint(key), true);
+    var found = history.misses().take(KeyCodec.fingerprint(key), true);
     return found != null && found.answered();
   }
 
   private void evict(Object key, long digest) {
-    copies.evict(key, digest, () -> {});
+    history.evict(key, digest, () -> {});
   }
 
   private boolean isOutdated(long start, Object key) {
-    return copies.isOutdated(start, key, () -> 7);
+    return history.isOutdated(start, key, () -> 7);
   }
 
   @ParameterizedTest
@@ -47,7 +47,7 @@ class MissesTest {
     IntStream.range(0, keys).forEach(this::miss);
 
     assertThat(IntStream.range(0, keys).filter(this::isAnswered)).hasSize(MOST).endsWith(keys - 1);
-    assertThat(copies.forgotten()).isEqualTo(keys - MOST);
+    assertThat(history.forgotten()).isEqualTo(keys - MOST);
   }
 
   @Test
@@ -67,7 +67,7 @@ class MissesTest {
 
   @Test
   void aSlowLoadOutlastsEvictionsOfOtherKeysUntilItsOwnMayBeForgotten() {
-    long start = copies.moment();
+    long start = history.moment();
     for (int round = 0; round < 50; round++) {
       IntStream.range(0, RecentEvictions.MOST).forEach(key -> evict(key, 0));
     }
@@ -76,13 +76,13 @@ class MissesTest {
     evict("one more", 0);
 
     assertThat(isOutdated(start, "tea")).isTrue();
-    assertThat(copies.forgotten()).isOne();
-    assertThat(isOutdated(copies.moment(), "tea")).isFalse();
+    assertThat(history.forgotten()).isOne();
+    assertThat(isOutdated(history.moment(), "tea")).isFalse();
   }
 
   @Test
   void aHundredCachesRememberNoMoreEvictionsThanOne() {
-    long start = copies.moment();
+    long start = history.moment();
     evict("rum", 0);
     var quiet = cache("quiet");
 
@@ -92,7 +92,7 @@ class MissesTest {
     }
 
     assertThat(isOutdated(start, "tea")).as("a cache whose eviction is forgotten").isTrue();
-    assertThat(copies.forgotten()).isOne();
+    assertThat(history.forgotten()).isOne();
     assertThat(quiet.isOutdated(0, "tea", () -> 7)).as("a cache without one").isFalse();
   }
 
@@ -102,7 +102,7 @@ class MissesTest {
 
     tenants.forEach(it -> IntStream.range(0, 1_000).forEach(key -> it.misses().add(key, 0)));
 
-    assertThat(tenants.stream().mapToLong(Copies::forgotten).sum()).isEqualTo(100_000 - MOST);
+    assertThat(tenants.stream().mapToLong(KeyHistory::forgotten).sum()).isEqualTo(100_000 - MOST);
   }
 
   @Test
@@ -118,7 +118,7 @@ class MissesTest {
 
   @Test
   void aLoadOutlastsOnlyPutsOfAnEqualValue() {
-    long start = copies.moment();
+    long start = history.moment();
     evict("tea", 7);
     assertThat(isOutdated(start, "tea")).isFalse();
 

@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.cache.shared;
 
-import io.memberlist.cluster.internal.CodeRun.Runners;
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.spring.internal.cache.proxies.Proxies.Call;
 import io.memberlist.spring.internal.cache.stores.Decorators;
@@ -15,20 +14,30 @@ import org.jspecify.annotations.Nullable;
  * Makes the application's changes to shared caches, and sends the eviction of each once. It sends
  * none for what a received eviction causes. Thread-safe.
  */
-final class Changes {
+public final class ChangeSender {
+
+  /** Where evictions leave for the other members. */
+  @FunctionalInterface
+  public interface Outlet {
+
+    /** {@code deferred} says that this instance's own cache changes only at the commit. */
+    void send(Eviction eviction, boolean deferred);
+  }
 
   /** A change of one key or, if that is null, of the whole cache. */
   private record Change(SharedCache cache, @Nullable Object key) {}
 
-  private final BiConsumer<Eviction, Boolean> sender;
+  private final Outlet outlet;
+  private final CacheNames excluded;
 
   /** The thread's changes in progress, which a cache that wraps another makes twice. */
   private final ScopedValue<List<Change>> making = ScopedValue.newInstance();
 
   private final ScopedValue<Boolean> applying = ScopedValue.newInstance();
 
-  Changes(BiConsumer<Eviction, Boolean> sender) {
-    this.sender = sender;
+  ChangeSender(Outlet outlet, CacheNames excluded) {
+    this.outlet = outlet;
+    this.excluded = excluded;
   }
 
   /** Runs a call that removes one key. */
@@ -57,16 +66,13 @@ final class Changes {
     }
   }
 
-  /**
-   * Runs a call that clears caches. If every instance may run that code, a table is about to be
-   * filled again by puts that stay local, so its clear stays local too.
-   */
-  @Nullable Object clear(Call call, List<SharedCache> caches, Runners runners) throws Throwable {
+  /** Runs a call that clears caches. */
+  @Nullable Object clear(Call call, List<SharedCache> caches, ClearKind kind) throws Throwable {
     return make(
         call,
         caches.stream().map(cache -> new Change(cache, null)).toList(),
         (cache, deferred) -> {
-          if (runners.mayBeAll() && !cache.holdsCopies()) {
+          if (kind.spares(cache)) {
             cache.sparedClears().spareOthers(deferred);
           } else {
             send(new Eviction(cache.name(), null), deferred);
@@ -84,7 +90,7 @@ final class Changes {
     var all = new ArrayList<>(outer);
     all.addAll(changes);
     try {
-      changes.forEach(change -> change.cache.copies().changed(change.key));
+      changes.forEach(change -> change.cache.history().changed(change.key));
       return ScopedValue.where(making, all).call(call::proceed);
     } finally {
       boolean deferred = Decorators.defers(call.target(), call.name());
@@ -97,19 +103,30 @@ final class Changes {
   }
 
   void sendClear(String cache) {
-    send(new Eviction(cache, null), false);
+    send(new Eviction(cache, null));
+  }
+
+  /** Sends an eviction for a change that has been made here. */
+  public void send(Eviction eviction) {
+    send(eviction, false);
   }
 
   private void send(@Nullable Eviction eviction, boolean deferred) {
-    if (eviction != null) {
-      sender.accept(eviction, deferred);
+    if (eviction != null && !excluded.contains(eviction.cache())) {
+      outlet.send(eviction, deferred);
     }
+  }
+
+  /** Notes a put that has stayed local because its cache was not known to reload. */
+  void putUnsent(SharedCache cache, Object key) {
+    cache.history().unsent().add(key);
+    sendUnsent(cache);
   }
 
   /** Sends the puts that stayed local just before the cache was known to reload, if it now is. */
   void sendUnsent(SharedCache cache) {
-    if (cache.copies().anywhere().reloads()) {
-      for (var key : cache.copies().unsent().take()) {
+    if (cache.filling().reloads()) {
+      for (var key : cache.history().unsent().take()) {
         send(cache.outgoing().putOf(key, cache.outgoing().valueOf(key), false), false);
       }
     }

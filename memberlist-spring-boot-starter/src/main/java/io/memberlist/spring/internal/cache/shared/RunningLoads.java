@@ -18,12 +18,12 @@ import org.springframework.cache.concurrent.ConcurrentMapCache;
  * and the value is removed once it is stored. This also covers a clear that skips entries being
  * loaded, as Caffeine's does. Thread-safe.
  */
-final class Loads {
+final class RunningLoads {
 
   private final class Load {
     final Cache cache;
     final Object key;
-    volatile long startedAt = Copies.NEVER;
+    volatile long startedAt = KeyHistory.NEVER;
     long thread;
 
     /** A future's value is not known when the cache stores that future. */
@@ -35,11 +35,11 @@ final class Loads {
     }
 
     void start() {
-      if (startedAt == Copies.NEVER) {
+      if (startedAt == KeyHistory.NEVER) {
         running.incrementAndGet();
         shared.learn(key);
         thread = Thread.currentThread().threadId();
-        startedAt = shared.copies().moment();
+        startedAt = shared.history().moment();
       }
     }
 
@@ -53,7 +53,7 @@ final class Loads {
 
     /** Call it once, after the cache has stored the value. */
     void end() {
-      if (startedAt != Copies.NEVER) {
+      if (startedAt != KeyHistory.NEVER) {
         running.decrementAndGet();
         endLoad(cache, key, value, startedAt, thread);
       }
@@ -63,7 +63,7 @@ final class Loads {
   private final AtomicInteger running = new AtomicInteger();
   private final SharedCache shared;
 
-  Loads(SharedCache shared) {
+  RunningLoads(SharedCache shared) {
     this.shared = shared;
   }
 
@@ -131,8 +131,8 @@ final class Loads {
 
   /** Returns whether a loader's value, whose load that thread began at that moment, is stale. */
   boolean isOutdatedLoad(Object key, @Nullable Object value, long start, long thread) {
-    return shared.copies().isChanged(start, key, thread)
-        || shared.copies().isOutdated(start, key, () -> Digest.of(value));
+    return shared.history().isChanged(start, key, thread)
+        || shared.history().isOutdated(start, key, () -> Digest.of(value));
   }
 
   /** Removes the value that a loader has stored, if it has become stale while it was loaded. */
@@ -144,7 +144,7 @@ final class Loads {
 
   /** Removes a stored value if another instance has evicted it since it was read or missed. */
   void discardIfOutdated(Cache store, Object key, @Nullable Object value, long readAt) {
-    if (shared.copies().isOutdated(readAt, key, () -> Digest.of(value))) {
+    if (shared.history().isOutdated(readAt, key, () -> Digest.of(value))) {
       shared.incoming().discard(store, key);
     }
   }

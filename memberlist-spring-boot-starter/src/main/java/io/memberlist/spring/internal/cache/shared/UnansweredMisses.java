@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * of all caches share the instance's buckets, so that a key which is missed often costs few others
  * theirs. Thread-safe.
  */
-final class Misses {
+final class UnansweredMisses {
 
   static final int BUCKETS = 128;
   static final int MOST_IN_BUCKET = 256;
@@ -53,8 +53,8 @@ final class Misses {
       this.moment = moment;
     }
 
-    Misses cache() {
-      return Misses.this;
+    UnansweredMisses cache() {
+      return UnansweredMisses.this;
     }
 
     /** The clock begins anew when the node restarts, so the difference may be negative. */
@@ -69,7 +69,7 @@ final class Misses {
   private final Runnable forgottenEarly;
 
   /** {@code forgottenEarly} runs for each miss that a put could still have answered. */
-  Misses(String cache, Room room, LongSupplier clock, Runnable forgottenEarly) {
+  UnansweredMisses(String cache, Room room, LongSupplier clock, Runnable forgottenEarly) {
     this.room = room;
     this.salt = cache.hashCode();
     this.clock = clock;
