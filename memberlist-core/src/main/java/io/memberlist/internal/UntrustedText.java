@@ -14,10 +14,15 @@ public final class UntrustedText {
 
   /** Escapes the text to a single line, and truncates it to 300 characters. */
   public static String escape(String text) {
+    return escape(text, MAX_LENGTH);
+  }
+
+  /** Escapes the text to a single line, and truncates it to so many characters. */
+  public static String escape(String text, int maxLength) {
     boolean tooLong =
-        text.length() > MAX_LENGTH && text.codePointCount(0, text.length()) > MAX_LENGTH;
+        text.length() > maxLength && text.codePointCount(0, text.length()) > maxLength;
     var shortened =
-        tooLong ? text.substring(0, text.offsetByCodePoints(0, MAX_LENGTH)) + "..." : text;
+        tooLong ? text.substring(0, text.offsetByCodePoints(0, maxLength)) + "..." : text;
     var unsafe = UNSAFE.matcher(shortened);
     return unsafe.find()
         ? unsafe.replaceAll(found -> String.format("\\\\u%04x", found.group().codePointAt(0)))

@@ -1,8 +1,13 @@
 package io.memberlist.sample;
 
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.partitioningBy;
+import static java.util.stream.Collectors.toList;
+
 import io.memberlist.Memberlist;
 import io.memberlist.Node;
 import io.memberlist.spring.autoconfigure.NodeTags;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +24,14 @@ class ChatController {
   /** A chat message, with the instance that its author is connected to. */
   record Line(String instance, String text) {}
 
-  /** The name of this instance, and those of the others whose browsers it reaches now. */
-  record Instance(String name, List<String> others) {}
+  /**
+   * Who hears the browsers of this instance now.
+   *
+   * @param relays whether this instance relays the chat
+   * @param others the other instances that relay it
+   * @param deaf the other instances that do not
+   */
+  record Instance(String name, boolean relays, List<String> others, List<String> deaf) {}
 
   /** The tag by which an instance tells the others that it relays the chat. */
   private static final String TAG = "chat";
@@ -40,13 +51,21 @@ class ChatController {
   @SubscribeMapping("/instance")
   Instance instance() {
     var own = memberlist.localNode();
-    var others =
+    var byRelay =
         memberlist.members().stream()
-            .filter(member -> own.tags().containsKey(TAG) && member.tags().containsKey(TAG))
+            .filter(member -> !member.name().equals(own.name()))
             .filter(member -> Objects.equals(application(member), application(own)))
-            .map(Node::name)
-            .filter(name -> !name.equals(own.name()));
-    return new Instance(own.name(), others.sorted().toList());
+            .sorted(Comparator.comparing(Node::name))
+            .collect(partitioningBy(ChatController::relays, mapping(Node::name, toList())));
+    return new Instance(
+        own.name(),
+        relays(own),
+        byRelay.getOrDefault(true, List.of()),
+        byRelay.getOrDefault(false, List.of()));
+  }
+
+  private static boolean relays(Node member) {
+    return member.tags().containsKey(TAG);
   }
 
   private static @Nullable String application(Node member) {

@@ -9,4 +9,9 @@ public interface JoinProgressSource {
 
   /** Returns the progress without blocking. */
   JoinProgress get();
+
+  /** Returns whether a seed has answered the last attempt, but has not let this node in. */
+  default boolean wasRefused() {
+    return false;
+  }
 }

@@ -9,6 +9,7 @@ import io.memberlist.Tags;
 import io.memberlist.TrafficObserver;
 import io.memberlist.metrics.Statistics;
 import io.memberlist.spring.internal.ui.ClusterViews;
+import io.memberlist.spring.internal.ui.OverviewSource;
 import io.memberlist.spring.internal.ui.Recorders;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -52,6 +53,7 @@ class ManyMembers {
 
     private final int members;
     private final Recorders recorders;
+    private final OverviewSource overview;
     private final List<Node> nodes;
     private final Config config = Config.lan().name(name(0)).build();
     private final Statistics statistics = new Statistics();
@@ -61,7 +63,8 @@ class ManyMembers {
     private int changes;
     private int sent;
 
-    Paper(int members, long changeMicros, Recorders recorders) {
+    Paper(int members, long changeMicros, Recorders recorders, OverviewSource overview) {
+      this.overview = overview;
       this.members = members;
       this.recorders = recorders;
       nodes =
@@ -72,6 +75,12 @@ class ManyMembers {
       clock.scheduleAtFixedRate(this::change, changeMicros, changeMicros, TimeUnit.MICROSECONDS);
       clock.scheduleAtFixedRate(
           this::message, MESSAGE_MILLIS, MESSAGE_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** That of the real node, so that the page has the layout and the costs of an application's. */
+    @Override
+    public Optional<OverviewSource> overview(View view) {
+      return Optional.of(overview);
     }
 
     private static String name(int member) {
@@ -152,11 +161,12 @@ class ManyMembers {
   }
 
   @Bean
-  ClusterViews paper(Environment environment, Recorders recorders) {
+  ClusterViews paper(Environment environment, Recorders recorders, OverviewSource overview) {
     return new Paper(
         environment.getRequiredProperty("members", Integer.class),
         environment.getProperty("change-micros", Long.class, 50_000L),
-        recorders);
+        recorders,
+        overview);
   }
 
   @Bean

@@ -4,6 +4,7 @@ import io.memberlist.Node;
 import io.memberlist.Tags;
 import io.memberlist.sample.Note;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.internal.overview.Overview;
 import io.memberlist.spring.internal.ui.Recorders;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -44,6 +45,7 @@ final class DemoCommands implements DisposableBean {
   private final DemoWork work;
   private final Recorders recorders;
   private final ClusterEventPublisher publisher;
+  private final Overview overview;
   private final ScheduledExecutorService timers =
       Executors.newSingleThreadScheduledExecutor(DemoCommands::thread);
   private final Map<String, Future<?>> pauseEnds = new ConcurrentHashMap<>();
@@ -54,12 +56,14 @@ final class DemoCommands implements DisposableBean {
       DemoKeys keys,
       DemoWork work,
       Recorders recorders,
-      ClusterEventPublisher publisher) {
+      ClusterEventPublisher publisher,
+      Overview overview) {
     this.nodes = nodes;
     this.keys = keys;
     this.work = work;
     this.recorders = recorders;
     this.publisher = publisher;
+    this.overview = overview;
   }
 
   private static Thread thread(Runnable task) {
@@ -88,7 +92,7 @@ final class DemoCommands implements DisposableBean {
     run(
         name,
         node -> {
-          recorders.harm(name, "killed " + name);
+          recorders.stop(name, "killed " + name);
           nodes.propagation().killed(name);
           node.kill();
         });
@@ -98,7 +102,7 @@ final class DemoCommands implements DisposableBean {
     run(
         name,
         node -> {
-          recorders.harm(name, "told " + name + " to leave");
+          recorders.stop(name, "told " + name + " to leave");
           node.leave();
         });
   }
@@ -154,10 +158,31 @@ final class DemoCommands implements DisposableBean {
         throw new RefusedException(HttpStatus.CONFLICT, name + " is already running");
       }
       node.start();
-      recorders.repair(name, "restarted " + name);
+      recorders.restart(name, "restarted " + name);
       nodes.propagation().restarted(name);
       node.join(nodes.seeds(node));
     }
+  }
+
+  /**
+   * Dismisses a departed member, as the endpoint would if the demo allowed its operations. It also
+   * tells the demo nodes, which are no instances of the application.
+   */
+  synchronized void dismiss(String name) {
+    limit();
+    if (nodes.own().members().stream().anyMatch(member -> member.name().equals(name))) {
+      throw new RefusedException(HttpStatus.CONFLICT, name + " is a member");
+    }
+    boolean known = nodes.own().forget(name);
+    known |= overview.dismissElsewhere(name).join();
+    for (var node : nodes.all()) {
+      known |= node.forget(name);
+    }
+    if (!known) {
+      throw new RefusedException(HttpStatus.NOT_FOUND, "nobody misses " + name);
+    }
+    keys.dismiss(name);
+    say("dismissed " + name);
   }
 
   void tags(String name, Map<String, String> tags) {

@@ -6,6 +6,8 @@ import io.memberlist.cluster.keys.KeyRotation;
 import io.memberlist.sample.PriceList;
 import io.memberlist.spring.cluster.ClusterEventCodec;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
+import io.memberlist.spring.internal.overview.Overview;
+import io.memberlist.spring.internal.ui.OverviewSource;
 import io.memberlist.spring.internal.ui.Recorders;
 import io.memberlist.transport.NetTransport;
 import io.memberlist.transport.TransportFactory;
@@ -88,8 +90,12 @@ class DemoConfiguration {
 
   @Bean
   DemoViews memberlistUiViews(
-      DemoNodes nodes, Recorders recorders, DemoWork work, Ownership ownership) {
-    return new DemoViews(nodes, recorders, work, ownership);
+      DemoNodes nodes,
+      Recorders recorders,
+      DemoWork work,
+      Ownership ownership,
+      OverviewSource overview) {
+    return new DemoViews(nodes, recorders, work, ownership, overview);
   }
 
   @Bean
@@ -98,8 +104,9 @@ class DemoConfiguration {
       DemoKeys keys,
       DemoWork work,
       Recorders recorders,
-      ClusterEventPublisher publisher) {
-    return new DemoCommands(nodes, keys, work, recorders, publisher);
+      ClusterEventPublisher publisher,
+      Overview overview) {
+    return new DemoCommands(nodes, keys, work, recorders, publisher, overview);
   }
 
   @Bean

@@ -23,6 +23,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -148,6 +149,13 @@ class DemoController {
   @ResponseStatus(HttpStatus.ACCEPTED)
   void tags(@PathVariable String name, @RequestBody Map<String, String> tags) {
     commands.tags(name, tags);
+  }
+
+  /** Has the form of the endpoint's operation, so that the page can send it to either. */
+  @DeleteMapping("/members")
+  @ResponseStatus(HttpStatus.NO_CONTENT)
+  void dismiss(@RequestParam String name) {
+    commands.dismiss(name);
   }
 
   @PostMapping("/events")

@@ -129,11 +129,12 @@ final class DemoEvents implements DisposableBean {
     if (!tally.done) {
       tally.done = true;
       var reached = looking.stream().filter(tally.known::contains).toList();
+      var names = reached.isEmpty() ? "" : ": " + String.join(", ", reached);
       recorders.note(
           "event",
           tally.origin,
-          "sent “%s”, received by %s of %s: %s"
-              .formatted(tally.text, reached.size(), looking.size(), String.join(", ", reached)));
+          "sent “%s”, received by %s of %s%s"
+              .formatted(tally.text, reached.size(), looking.size(), names));
     }
   }
 

@@ -53,6 +53,13 @@ final class DemoKeys {
     }
   }
 
+  /** Lets a change of keys go on without a member that others may still miss. */
+  void dismiss(String member) {
+    if (rotation != null) {
+      rotation.dismiss(member);
+    }
+  }
+
   /** Removes all keys but the one that encrypts. */
   void removeOld() {
     var calls = rotation();

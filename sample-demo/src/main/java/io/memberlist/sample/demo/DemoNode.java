@@ -179,6 +179,15 @@ final class DemoNode {
     endPause();
   }
 
+  /** Forgets a departed member, and returns whether it did. A paused or stopped node cannot. */
+  synchronized boolean forget(String member) {
+    try {
+      return observing() && memberlist.forget(member);
+    } catch (IllegalStateException _) {
+      return false; // It still sees the member, as on the other side of a cut.
+    }
+  }
+
   /** Publishes a cluster event and returns its id. */
   String publish(Object event) {
     return delegate.events().publish(event);

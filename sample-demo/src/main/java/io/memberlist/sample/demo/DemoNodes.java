@@ -9,6 +9,8 @@ import io.memberlist.cluster.Ownership;
 import io.memberlist.cluster.keys.KeyRotation;
 import io.memberlist.sample.ShardController;
 import io.memberlist.spring.internal.events.ClusterEvents;
+import io.memberlist.spring.internal.overview.Overview;
+import io.memberlist.spring.internal.ui.OverviewSource;
 import io.memberlist.spring.internal.ui.Recorders;
 import io.memberlist.transport.NetTransport;
 import java.time.Duration;
@@ -160,8 +162,15 @@ final class DemoNodes implements SmartLifecycle {
     var ownership = Ownership.builder(node, application).build();
     ShardController.orders(ownership);
     var coordinator = Coordinator.builder(node).name("demo").settleTime(SETTLE_TIME).build();
+    var context = prices.apply(node, nodeEvents);
+    var overview = new Overview(node, context, () -> Optional.of(ownership), List::of);
     return new NodeServices(
-        ownership, coordinator, KeyRotation.open(node, null), prices.apply(node, nodeEvents));
+        ownership,
+        coordinator,
+        KeyRotation.open(node, null),
+        context,
+        overview,
+        new OverviewSource(overview::survey, overview::owner));
   }
 
   /**
@@ -185,7 +194,8 @@ final class DemoNodes implements SmartLifecycle {
   /** Copies the settings of the application's node, with a new name, address and callbacks. */
   private Config config(String name, int port, DemoLink link, DemoDelegate delegate) {
     var settings = own.config();
-    EventDelegate recorder = recorders.of(name);
+    EventDelegate recorder =
+        recorders.of(name).listeningTo(() -> find(name).orElseThrow().memberlist());
     return settings.toBuilder()
         .name(name)
         .bindAddr(LOOPBACK)

@@ -3,12 +3,14 @@ package io.memberlist.sample.demo;
 import io.memberlist.cluster.Ownership;
 import io.memberlist.sample.ShardController;
 import io.memberlist.spring.internal.ui.ClusterViews;
+import io.memberlist.spring.internal.ui.OverviewSource;
 import io.memberlist.spring.internal.ui.Recorders;
 import io.memberlist.spring.internal.ui.ShardTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -30,9 +32,16 @@ final class DemoViews implements ClusterViews, SmartLifecycle {
   private final Recorders recorders;
   private final DemoWork work;
   private final Ownership ownership;
+  private final OverviewSource overview;
   private volatile @Nullable ScheduledExecutorService timer;
 
-  DemoViews(DemoNodes nodes, Recorders recorders, DemoWork work, Ownership ownership) {
+  DemoViews(
+      DemoNodes nodes,
+      Recorders recorders,
+      DemoWork work,
+      Ownership ownership,
+      OverviewSource overview) {
+    this.overview = overview;
     this.work = work;
     this.ownership = ownership;
     this.nodes = nodes;
@@ -68,6 +77,14 @@ final class DemoViews implements ClusterViews, SmartLifecycle {
         ShardController.orders(
             nodes.find(view.name()).<Ownership>map(DemoNode::ownership).orElse(ownership));
     return List.of(new ShardTable(shards.name(), shards.count(), shards::ownerOf));
+  }
+
+  @Override
+  public Optional<OverviewSource> overview(View view) {
+    return nodes
+        .find(view.name())
+        .map(node -> node.services().overviewSource())
+        .or(() -> Optional.of(overview));
   }
 
   @Override

@@ -142,6 +142,7 @@ final class PropagationTracker {
   private final Map<Key, Rumour> rumours = new LinkedHashMap<>();
   private final Deque<Map<String, Object>> past = new ArrayDeque<>();
   private final PartitionRecoveryTimer recovery = new PartitionRecoveryTimer();
+  private final Arrivals arrivals = new Arrivals();
   private final GossipSenders senders;
   private @Nullable Map<String, Object> detection;
 
@@ -173,6 +174,7 @@ final class PropagationTracker {
   /** Records that a node runs again, so that a later failure is not put down to its kill. */
   synchronized void restarted(String node) {
     kills.computeIfPresent(node, (name, kill) -> kill.endAt(nanoTime.getAsLong()));
+    arrivals.restarted(node, nanoTime.getAsLong());
   }
 
   /** Records when the network was cut, to measure how long detection takes. */
@@ -226,10 +228,11 @@ final class PropagationTracker {
   }
 
   private void take(String view, ViewRecorder.Change change) {
-    if (change.kind().equals("reaped")) {
+    var key = Key.of(change);
+    if (key.kind().equals("reaped")
+        || (key.kind().equals("joined") && !arrivals.isNews(view, key.node(), change.nanos()))) {
       return;
     }
-    var key = Key.of(change);
     var rumour = rumours.get(key);
     if (rumour == null || rumour.done) {
       if (key.kind().equals("failed")) {

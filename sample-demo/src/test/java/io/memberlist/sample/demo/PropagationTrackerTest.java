@@ -243,6 +243,50 @@ class PropagationTrackerTest {
     assertThat(look(views)).contains("known=[a, b], of=2, took=");
   }
 
+  @Test
+  void aNewcomersFirstSightOfTheOthersIsNoChange() {
+    var views = views(List.of(), "a", "b", "c");
+    sees("a", "a");
+    sees("b", "b", "a");
+    sees("a", "b");
+    tracker.update(views(List.of(), "a", "b"), recorders);
+
+    sees("c", "c");
+    sees("a", "c");
+    sees("c", "a", "b");
+    sees("b", "c");
+
+    assertThat(look(views)).contains("what=c joined", "known=[a, b], of=2, took=");
+    assertThat(changes(views)).containsExactly("b joined", "c joined");
+  }
+
+  @Test
+  void aRestartIsOneChangeAndAReturnAfterACutIsOneToo() {
+    var views = views(List.of(), "a", "b");
+    sees("a", "a");
+    sees("b", "b", "a");
+    sees("a", "b");
+    tracker.update(views, recorders);
+
+    tracker.restarted("b");
+    sees("b", "b", "a");
+    sees("a", "b");
+    assertThat(changes(views)).containsExactly("b joined", "b joined");
+
+    sees("b", "a");
+    assertThat(changes(views)).containsExactly("b joined", "b joined", "a joined");
+  }
+
+  private void sees(String view, String... members) {
+    Stream.of(members)
+        .forEach(member -> recorders.of(view).notifyJoin(node(member, NodeState.ALIVE)));
+  }
+
+  private List<String> changes(Views views) {
+    var spreads = (List<?>) tracker.update(views, recorders).get("spreads");
+    return spreads.stream().map(each -> (String) ((Map<?, ?>) each).get("what")).toList();
+  }
+
   private static Node failed(String name) {
     return node(name, NodeState.DEAD);
   }

@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.overview;
 
-import io.memberlist.spring.internal.overview.FailedMembers.Failure;
 import io.memberlist.spring.internal.status.JobStatus;
 import io.memberlist.spring.internal.status.JobStatus.Origin;
 import java.time.Duration;
@@ -31,7 +30,7 @@ final class HeldJobs {
     var failed = new HashMap<String, Instant>();
     failures.stream()
         .filter(failure -> failure.replacedBy() == null)
-        .forEach(failure -> failed.put(failure.member().name(), failure.member().stateChange()));
+        .forEach(failure -> failed.put(failure.name(), failure.time()));
     byInstance.keySet().removeIf(name -> !replies.containsKey(name) && !failed.containsKey(name));
     var unreported = new ArrayList<JobStatus>();
     failed.forEach((name, since) -> jobsOf(name).forEach(job -> unreported.add(left(job, since))));

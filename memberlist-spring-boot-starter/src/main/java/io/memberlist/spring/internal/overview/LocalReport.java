@@ -45,16 +45,19 @@ final class LocalReport {
   private final Memberlist node;
   private final ConfigurableApplicationContext context;
   private final Supplier<Optional<ManagedOwnership>> ownership;
+  private final FailedMembers failed;
   private final AtomicBoolean warnedOfSize = new AtomicBoolean();
   private final AtomicBoolean warnedOfFailure = new AtomicBoolean();
 
   LocalReport(
       Memberlist node,
       ConfigurableApplicationContext context,
-      Supplier<Optional<ManagedOwnership>> ownership) {
+      Supplier<Optional<ManagedOwnership>> ownership,
+      FailedMembers failed) {
     this.node = node;
     this.context = context;
     this.ownership = ownership;
+    this.failed = failed;
   }
 
   /**
@@ -85,6 +88,7 @@ final class LocalReport {
     var build = context.getBeanProvider(BuildProperties.class).getIfUnique();
     var library = Memberlist.class.getPackage().getImplementationVersion();
     var owners = ownership.get();
+    var settings = ComparedSettings.of(node.config(), context, owners, features);
     return new InstanceReport(
         build == null ? null : build.getVersion(),
         library == null ? "development" : library,
@@ -96,8 +100,10 @@ final class LocalReport {
             .map(LocalReport::withLatestClears)
             .sorted(LATEST_CLEAR_FIRST)
             .toList(),
-        ComparedSettings.of(node.config(), context.getEnvironment(), owners, features),
+        settings.common(),
+        settings.further(),
         owners.isEmpty() ? List.of() : owners(owners.get(), key),
+        failed.update(),
         false);
   }
 

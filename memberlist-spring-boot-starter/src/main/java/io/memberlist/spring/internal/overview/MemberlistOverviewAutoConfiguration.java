@@ -17,6 +17,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplicat
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 
 /**
@@ -25,6 +26,7 @@ import org.springframework.context.annotation.Lazy;
  */
 @AutoConfiguration(after = MemberlistAutoConfiguration.class)
 @ConditionalOnFeatureNode
+@ImportRuntimeHints(ComparedSettings.Hints.class)
 public final class MemberlistOverviewAutoConfiguration {
 
   MemberlistOverviewAutoConfiguration() {}
@@ -52,7 +54,7 @@ public final class MemberlistOverviewAutoConfiguration {
 
     @Bean
     OverviewSource memberlistUiOverview(Overview overview) {
-      return new OverviewSource(overview::instances, overview::owner);
+      return new OverviewSource(overview::survey, overview::owner);
     }
   }
 

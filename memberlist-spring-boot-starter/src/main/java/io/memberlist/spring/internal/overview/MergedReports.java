@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.overview;
 
-import io.memberlist.Node;
 import io.memberlist.spring.internal.overview.InstanceReport.Owner;
 import io.memberlist.spring.internal.overview.InstanceReport.Trouble;
 import io.memberlist.spring.internal.status.CacheStatus;
@@ -11,10 +10,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /** Merges the replies of all instances into the lists that an operator reads. */
 final class MergedReports {
@@ -26,25 +23,18 @@ final class MergedReports {
   private final Map<String, Reply> replies;
   private final Map<String, InstanceReport> reports = new TreeMap<>();
   private final List<JobStatus> jobs;
-  private final List<FailedMembers.Failure> failures;
-  private final Predicate<Node> isInstance;
+  private final List<Failure> failures;
 
   /**
    * Merges the replies with what this instance has seen of the members.
    *
    * @param remembered the jobs of the instances that have not answered
-   * @param isInstance tests whether a member is an instance of this application
    */
-  MergedReports(
-      Map<String, Reply> replies,
-      List<FailedMembers.Failure> failures,
-      List<JobStatus> remembered,
-      Predicate<Node> isInstance) {
+  MergedReports(Map<String, Reply> replies, List<Failure> failures, List<JobStatus> remembered) {
     this.replies = new TreeMap<>(replies);
     this.failures = failures;
-    this.isInstance = isInstance;
     // A member may have failed while it was being queried. Do not also report it as silent.
-    failures.forEach(failure -> this.replies.remove(failure.member().name()));
+    failures.forEach(failure -> this.replies.remove(failure.name()));
     this.replies.forEach((name, reply) -> {
       if (reply.report() != null) {
         reports.put(name, reply.report());
@@ -55,16 +45,26 @@ final class MergedReports {
 
   List<Map<String, Object>> problems(String local, Instant now, Instant schedulerTime) {
     var problems = new Problems(now, schedulerTime);
-    unreplaced().forEach(member -> problems.addFailure(member, isInstance.test(member)));
+    unreplaced().forEach(problems::addFailure);
     problems.addJobs(jobs, local);
     replies.forEach(problems::addReply);
     return problems.toList();
   }
 
-  private List<Node> unreplaced() {
+  private List<Failure> unreplaced() {
+    return failures.stream().filter(failure -> failure.replacedBy() == null).toList();
+  }
+
+  /** Returns the failed members that only other instances have seen, whether replaced or not. */
+  List<Map<String, Object>> missingElsewhere(String local) {
     return failures.stream()
-        .filter(failure -> failure.replacedBy() == null)
-        .map(FailedMembers.Failure::member)
+        .filter(failure -> !failure.witness().equals(local))
+        .map(failure ->
+            Fields.of("name", failure.name())
+                .and("address", failure.address())
+                .and("failed", failure.time())
+                .and("accordingTo", failure.witness())
+                .toMap())
         .toList();
   }
 
@@ -73,8 +73,8 @@ final class MergedReports {
     return failures.stream()
         .filter(failure -> failure.replacedBy() != null)
         .map(failure ->
-            Fields.of("name", failure.member().name())
-                .and("failed", failure.member().stateChange())
+            Fields.of("name", failure.name())
+                .and("failed", failure.time())
                 .and("replacedBy", failure.replacedBy())
                 .toMap())
         .toList();
@@ -84,15 +84,15 @@ final class MergedReports {
     var instances = new TreeMap<String, Map<String, Object>>();
     replies.forEach((name, reply) -> instances.put(name, instance(name, reply)));
     unreplaced().stream()
-        .filter(isInstance)
-        .forEach(member -> instances.put(member.name(), failedInstance(member)));
+        .filter(Failure::instance)
+        .forEach(failure -> instances.put(failure.name(), failedInstance(failure)));
     return List.copyOf(instances.values());
   }
 
-  private static Map<String, Object> failedInstance(Node member) {
-    return Fields.of("name", member.name())
+  private static Map<String, Object> failedInstance(Failure failure) {
+    return Fields.of("name", failure.name())
         .and("answer", "FAILED")
-        .and("problems", List.of(trouble(Problems.failure(member, true))))
+        .and("problems", List.of(trouble(Problems.of(failure))))
         .toMap();
   }
 
@@ -158,16 +158,13 @@ final class MergedReports {
   /** Returns the settings that differ, each with the most common value first. */
   List<Map<String, Object>> settings() {
     var names = new TreeSet<String>();
-    reports.values().forEach(report -> names.addAll(report.settings().keySet()));
+    for (var report : reports.values()) {
+      names.addAll(report.settings().keySet());
+      names.addAll(report.furtherSettings().keySet());
+    }
     var differing = new ArrayList<Map<String, Object>>();
     for (var name : names) {
-      var values = new LinkedHashMap<Optional<String>, List<String>>();
-      reports.forEach((instance, report) -> {
-        var value = Optional.ofNullable(report.settings().get(name));
-        if (value.isPresent() || !report.truncated()) {
-          values.computeIfAbsent(value, unused -> new ArrayList<>()).add(instance);
-        }
-      });
+      var values = instancesByValue(name);
       if (values.size() > 1) {
         differing.add(Fields.of("name", name).and("values", values(values)).toMap());
       }
@@ -175,11 +172,26 @@ final class MergedReports {
     return differing;
   }
 
-  private static List<Map<String, Object>> values(Map<Optional<String>, List<String>> values) {
+  /** Leaves out the instances that cannot tell: their version or their report lacks the setting. */
+  private Map<String, List<String>> instancesByValue(String setting) {
+    boolean common =
+        reports.values().stream().anyMatch(report -> report.settings().containsKey(setting));
+    var values = new LinkedHashMap<String, List<String>>();
+    reports.forEach((instance, report) -> {
+      var value = report.setting(setting);
+      if (value.isPresent() || (common && !report.truncated())) {
+        values.computeIfAbsent(value.orElse(""), _ -> new ArrayList<>()).add(instance);
+      }
+    });
+    return values;
+  }
+
+  private static List<Map<String, Object>> values(Map<String, List<String>> values) {
     return values.entrySet().stream()
         .sorted(Comparator.comparingInt(each -> -each.getValue().size()))
         .map(each ->
-            Fields.of("value", each.getKey().orElse(null)).and("instances", each.getValue()))
+            Fields.of("value", each.getKey().isEmpty() ? null : each.getKey())
+                .and("instances", each.getValue()))
         .map(Fields::toMap)
         .toList();
   }

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -56,7 +57,7 @@ public final class Overview
   private volatile boolean knownToBeAlone;
 
   /** The latest query of all instances. Concurrent callers share its result. */
-  private @Nullable CompletableFuture<Map<String, Object>> current;
+  private @Nullable CompletableFuture<Map<String, Reply>> current;
 
   /**
    * Opens the channel on which this instance answers.
@@ -75,10 +76,10 @@ public final class Overview
         context.getBeanNamesForType(MemberlistEventPublisher.class, true, false).length > 0;
     this.context = context;
     advice = new Advice(context, unsharedCaches);
-    failed = new FailedMembers(node);
+    failed = new FailedMembers(node, this::isOtherInstance);
     failed.update();
     this.ownership = ownership;
-    local = new LocalReport(node, context, ownership);
+    local = new LocalReport(node, context, ownership, failed);
     channel = openChannel();
     dismissals = channel == null ? null : new Dismissals(node);
   }
@@ -113,12 +114,39 @@ public final class Overview
    *
    * @throws RejectedExecutionException if too many queries are pending
    */
-  public synchronized CompletableFuture<Map<String, Object>> instances() {
+  public CompletableFuture<Map<String, Object>> instances() {
+    return survey().thenApply(Supplier::get);
+  }
+
+  /**
+   * Like {@link #instances}, for a reader who keeps the answers for a while. Each call of the
+   * result merges them anew with the member list, so the two never contradict each other.
+   */
+  public synchronized CompletableFuture<Supplier<Map<String, Object>>> survey() {
+    var notice = whyAlone();
     if (current == null || current.isDone() || node.status() == Memberlist.Status.STOPPED) {
-      var notice = whyAlone();
-      current = ask(notice == null, "").thenApply(merged -> describe(merged, notice));
+      current = ask(notice == null, "");
     }
-    return current.copy();
+    return current.thenApply(replies -> () -> describe(merge(replies, notice == null), notice));
+  }
+
+  private MergedReports merge(Map<String, Reply> answered, boolean othersAsked) {
+    var replies = new HashMap<>(answered);
+    // The reply of an instance that has gone since is out of date, and so is its silence.
+    replies.keySet().removeIf(instance -> !instance.equals(name()) && !isMember(instance));
+    var reported =
+        replies.entrySet().stream()
+            .filter(each -> !each.getKey().equals(name()))
+            .map(each -> each.getValue().report())
+            .filter(Objects::nonNull)
+            .flatMap(report -> report.failures().stream());
+    var failures = failed.with(reported.toList());
+    var remembered = othersAsked ? heldJobs.update(replies, failures) : List.<JobStatus>of();
+    return new MergedReports(replies, failures, remembered);
+  }
+
+  private boolean isMember(String name) {
+    return node.node(name).filter(member -> !member.state().deadOrLeft()).isPresent();
   }
 
   private Map<String, Object> describe(MergedReports merged, @Nullable String notice) {
@@ -128,6 +156,7 @@ public final class Overview
         .and("problems", merged.problems(name(), now(), Instant.now()))
         .and("instances", merged.instances())
         .and("replaced", merged.replaced())
+        .and("missingElsewhere", merged.missingElsewhere(name()))
         .and("jobs", merged.jobs())
         .and("caches", merged.caches())
         .and("settings", merged.settings())
@@ -151,10 +180,11 @@ public final class Overview
               .formatted(key.length(), MAX_KEY_LENGTH));
     }
     boolean others = ownership.get().isEmpty() && whyAlone() == null;
-    return ask(others, key).thenApply(merged -> merged.owners(key));
+    return ask(others, key)
+        .thenApply(replies -> new MergedReports(replies, List.of(), List.of()).owners(key));
   }
 
-  private CompletableFuture<MergedReports> ask(boolean askOthers, String key) {
+  private CompletableFuture<Map<String, Reply>> ask(boolean askOthers, String key) {
     var others = askOthers ? otherInstances() : List.<String>of();
     var asked =
         channel == null || others.isEmpty()
@@ -164,9 +194,7 @@ public final class Overview
     return asked.thenApply(replies -> {
       var all = new HashMap<>(replies);
       all.put(name(), own);
-      var failures = failed.update();
-      var remembered = askOthers ? heldJobs.update(all, failures) : List.<JobStatus>of();
-      return new MergedReports(all, failures, remembered, this::isOtherInstance);
+      return all;
     });
   }
 
@@ -192,6 +220,7 @@ public final class Overview
    * @throws RejectedExecutionException if too many dismissals are pending
    */
   public CompletableFuture<Boolean> dismissElsewhere(String member) {
+    failed.dismiss(member);
     return dismissals == null
         ? CompletableFuture.completedFuture(false)
         : dismissals.ask(otherInstances(), member);

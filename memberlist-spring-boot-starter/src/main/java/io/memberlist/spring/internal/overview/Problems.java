@@ -3,7 +3,6 @@ package io.memberlist.spring.internal.overview;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
-import io.memberlist.Node;
 import io.memberlist.Problem.Code;
 import io.memberlist.internal.UntrustedText;
 import io.memberlist.spring.internal.overview.InstanceReport.Trouble;
@@ -75,21 +74,17 @@ final class Problems {
     return found.stream().map(Fields::toMap).toList();
   }
 
-  /**
-   * Describes a member that has failed and has not been replaced.
-   *
-   * @param instance whether it is an instance of this application
-   */
-  static Trouble failure(Node member, boolean instance) {
+  /** Describes a member that has failed and has not been replaced. */
+  static Trouble of(Failure failure) {
     return new Trouble(
-        instance ? "INSTANCE_FAILED" : "MEMBER_FAILED",
-        UntrustedText.escape(member.name()) + " failed and has not been replaced",
-        member.stateChange());
+        failure.instance() ? "INSTANCE_FAILED" : "MEMBER_FAILED",
+        UntrustedText.escape(failure.name()) + " failed and has not been replaced",
+        failure.time());
   }
 
-  void addFailure(Node member, boolean instance) {
-    var failure = failure(member, instance);
-    add(failure.code(), member.name(), failure.text());
+  void addFailure(Failure failure) {
+    var trouble = of(failure);
+    add(trouble.code(), failure.name(), trouble.text());
   }
 
   void addJobs(List<JobStatus> jobs, String local) {

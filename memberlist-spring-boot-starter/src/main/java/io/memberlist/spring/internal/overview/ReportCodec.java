@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  * Converts a report to bytes and back. Later versions may append fields, which a reader ignores.
  * Writing and reading both escape every text and limit its length.
  *
- * <p>The details of jobs are in an optional section after the {@code truncated} flag, where
- * instances of the release expect them. Each entry is prefixed with its job's index.
+ * <p>Optional sections follow the {@code truncated} flag, each behind its marker, in the order in
+ * which they were added. A reader stops at the first marker that it does not know. Each entry in
+ * the details of jobs is prefixed with its job's index.
  */
 final class ReportCodec {
 
@@ -37,8 +38,13 @@ final class ReportCodec {
 
   private static final int ENTRIES_OF_A_LARGE_REPORT = 512;
 
-  /** The marker byte that starts the job details section. */
+  /** A problem says what follows from it and what to do, which takes several sentences. */
+  private static final int MAX_PROBLEM_LENGTH = 1000;
+
+  // The markers of the optional sections.
   private static final int JOB_DETAILS = 'J';
+  private static final int FURTHER_SETTINGS = 'S';
+  private static final int FAILURES = 'F';
 
   private interface Writer<T> {
     void write(DataOutputStream out, T value) throws IOException;
@@ -77,19 +83,41 @@ final class ReportCodec {
       var version = optional(in, ReportCodec::text);
       var library = text(in);
       var events = optional(in, from -> new EventBacklog(from.readLong(), duration(from)));
-      var problems = list(in, from -> new Trouble(text(from), text(from), instant(from)));
+      var problems =
+          list(in, from -> new Trouble(text(from), sentences(from.readUTF()), instant(from)));
       var jobs = list(in, ReportCodec::job);
       var caches = list(in, from -> new CacheStatus(text(from), list(from, ReportCodec::clear)));
       var settings = settings(in);
       var owners = list(in, ReportCodec::owner);
       boolean truncated = in.readBoolean();
-      if (in.read() == JOB_DETAILS) {
+      if (enters(in, JOB_DETAILS)) {
         readDetails(in, jobs);
       }
+      var further = enters(in, FURTHER_SETTINGS) ? settings(in) : Map.<String, String>of();
+      var failures = enters(in, FAILURES) ? list(in, ReportCodec::failure) : List.<Failure>of();
       return new InstanceReport(
-          version, library, events, problems, jobs, caches, settings, owners, truncated);
+          version, library, events, problems, jobs, caches, settings, further, owners, failures,
+          truncated);
     } catch (IOException _) {
       return null;
+    }
+  }
+
+  /** Returns whether the section comes next, and if so, reads past its marker. */
+  private static boolean enters(DataInputStream in, int marker) throws IOException {
+    in.mark(1);
+    if (in.read() == marker) {
+      return true;
+    }
+    in.reset();
+    return false;
+  }
+
+  private static <T> void section(
+      DataOutputStream out, int marker, Collection<T> values, Writer<T> writer) throws IOException {
+    if (!values.isEmpty()) {
+      out.writeByte(marker);
+      list(out, values, writer);
     }
   }
 
@@ -106,6 +134,8 @@ final class ReportCodec {
       list(out, report.owners(), ReportCodec::owner);
       out.writeBoolean(report.truncated());
       writeDetails(out, report.jobs());
+      section(out, FURTHER_SETTINGS, report.furtherSettings().entrySet(), ReportCodec::setting);
+      section(out, FAILURES, report.failures(), ReportCodec::failure);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -119,7 +149,7 @@ final class ReportCodec {
 
   private static void trouble(DataOutputStream out, Trouble trouble) throws IOException {
     text(out, trouble.code());
-    text(out, trouble.text());
+    out.writeUTF(sentences(trouble.text()));
     out.writeLong(trouble.since().toEpochMilli());
   }
 
@@ -263,6 +293,36 @@ final class ReportCodec {
   private static Owner owner(DataInputStream in) throws IOException {
     return new Owner(
         optional(in, ReportCodec::text), in.readInt(), optional(in, ReportCodec::text));
+  }
+
+  private static void failure(DataOutputStream out, Failure failure) throws IOException {
+    out.writeUTF(failure.name());
+    text(out, failure.address());
+    out.writeBoolean(failure.instance());
+    instant(out, failure.time());
+    optional(out, failure.replacedBy(), ReportCodec::text);
+    text(out, failure.witness());
+    out.writeLong(failure.witnessAge().toMillis());
+  }
+
+  /** The name stays as it is, like those in the member list, because a dismissal needs it. */
+  private static Failure failure(DataInputStream in) throws IOException {
+    return new Failure(
+        in.readUTF(),
+        text(in),
+        in.readBoolean(),
+        instant(in),
+        optional(in, ReportCodec::text),
+        text(in),
+        duration(in));
+  }
+
+  /** Escapes the text of a problem. One that is too long ends after a whole word. */
+  private static String sentences(String text) {
+    int end =
+        text.length() > MAX_PROBLEM_LENGTH ? text.lastIndexOf(' ', MAX_PROBLEM_LENGTH - 4) : -1;
+    return UntrustedText.escape(
+        end < 0 ? text : text.substring(0, end) + " ...", MAX_PROBLEM_LENGTH);
   }
 
   private static void text(DataOutputStream out, String text) throws IOException {

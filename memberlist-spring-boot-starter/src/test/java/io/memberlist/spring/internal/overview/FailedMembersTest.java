@@ -45,12 +45,16 @@ class FailedMembersTest {
   @BeforeEach
   void start() {
     cluster = VirtualCluster.of(71).nodes(4).configure(FailedMembersTest::announce).joined();
+    overview = open("node-1");
+    cluster.advance(MINUTE);
+  }
+
+  private Overview open(String name) {
     var context = new GenericApplicationContext();
     TestPropertyValues.of("memberlist.trusted-network=true", "memberlist.advice.enabled=false")
         .applyTo(context);
     context.refresh();
-    overview = new Overview(cluster.node(1).memberlist(), context, Optional::empty, List::of);
-    cluster.advance(MINUTE);
+    return new Overview(cluster.node(name).memberlist(), context, Optional::empty, List::of);
   }
 
   @AfterEach
@@ -229,5 +233,75 @@ class FailedMembersTest {
     add("shop-6");
 
     assertThat(all("replaced", "name", "replacedBy")).containsExactly("node-2 shop-5");
+  }
+
+  @Test
+  void anInstanceThatHasRestartedNamesTheOneThatIsStillDead() {
+    kill("node-2");
+    kill("node-3");
+    restart("node-2");
+
+    overview = open("node-2");
+
+    assertThat(problems()).containsExactly("INSTANCE_FAILED node-3");
+    assertThat(all("missingElsewhere", "name", "accordingTo")).containsExactly("node-3 node-1");
+    restart("node-3");
+    assertThat(problems()).isEmpty();
+  }
+
+  @Test
+  void aReplacementKnowsWhomItHasReplacedAndCanDismissIt() {
+    kill("node-2");
+    add("shop-5");
+    overview = open("shop-5");
+    assertThat(problems()).isEmpty();
+    assertThat(all("replaced", "name", "replacedBy")).containsExactly("node-2 shop-5");
+
+    var dismissed = overview.dismissElsewhere("node-2");
+    cluster.awaitUntil(dismissed::isDone, MINUTE);
+
+    assertThat(view().get("replaced")).isEmpty();
+    assertThat(cluster.node(1).memberlist().missing()).isEmpty();
+  }
+
+  @Test
+  void aReplacementThatSawTheFailureItselfBelievesAnOlderWitness() {
+    var node = cluster.node(1).memberlist();
+    cluster.node(2).powerOff();
+    cluster.awaitUntil(
+        () -> node.node("node-2").orElseThrow().state() == NodeState.SUSPECT, MINUTE);
+    var newcomer = cluster.add("shop-5").memberlist();
+    newcomer.start();
+    overview = open("shop-5");
+    newcomer.join(List.of("node-3"));
+    cluster.advance(MINUTE);
+
+    assertThat(newcomer.missing()).hasSize(1);
+    assertThat(all("replaced", "name", "replacedBy")).containsExactly("node-2 shop-5");
+  }
+
+  @Test
+  void aReportDoesNotBringBackAMemberThatThisNodeHasDismissed() {
+    open("node-4");
+    kill("node-2");
+
+    cluster.node(1).memberlist().forget("node-2");
+
+    assertThat(problems()).isEmpty();
+  }
+
+  @Test
+  void answersThatAreKeptFollowAReturnAndADismissalAtOnce() {
+    open("node-4");
+    kill("node-2");
+    kill("node-3");
+    var survey = overview.survey();
+    cluster.awaitUntil(survey::isDone, MINUTE);
+    assertThat(survey.join().get().get("problems").toString()).contains("node-2", "node-3");
+
+    restart("node-2");
+    cluster.node(1).memberlist().forget("node-3");
+
+    assertThat(survey.join().get()).containsEntry("problems", List.of());
   }
 }

@@ -14,6 +14,7 @@ import io.memberlist.spring.internal.status.EventBacklog;
 import io.memberlist.spring.internal.status.FeatureStatus;
 import io.memberlist.spring.internal.status.JobStatus;
 import io.memberlist.test.VirtualCluster;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,12 +23,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -172,6 +176,108 @@ class OverviewTest {
         .containsExactly("memberlist.coordinator.min-members");
     assertThat(all(view.at("/settings/0/values"), "value")).containsExactly("1", "2");
     assertThat(view.toString()).doesNotContain("hush");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "events.enabled=false",
+        "leave.enabled=false",
+        "cluster-events.max-size=2MB",
+        "join.retry.max-retries=3",
+        "requests.timeout=1s",
+        "discovery.suspects=exclude",
+        "ownership.routing-header=Tenant",
+        "join.jdbc.table-name=seeds"
+      })
+  void aPropertyThatDiffersIsListed(String property) {
+    start(2);
+    var overview = open(0, new Feature());
+    open(1, new Feature(), "memberlist." + property);
+
+    assertThat(all(await(overview.instances()).get("settings"), "name"))
+        .containsExactly("memberlist." + property.substring(0, property.indexOf('=')));
+  }
+
+  @Test
+  void aSettingOfTheNodeThatDiffersIsListedWhateverHasSetIt() {
+    cluster =
+        VirtualCluster.of(63)
+            .nodes(2)
+            .configure((name, config) -> {
+              config.delegate(new Shop());
+              if (name.equals("node-2")) {
+                config
+                    .indirectChecks(7)
+                    .gossipNodes(7)
+                    .rejoin(rejoin -> rejoin.withForgetAfter(Duration.ofHours(1)));
+              }
+            })
+            .joined();
+    var overview = open(0, new Feature());
+    open(1, new Feature());
+
+    assertThat(all(await(overview.instances()).get("settings"), "name"))
+        .containsExactly(
+            "memberlist.gossip-nodes",
+            "memberlist.indirect-checks",
+            "memberlist.rejoin.forget-after");
+  }
+
+  @Test
+  void defaultsThatAreSpeltOutAndValuesThatAnUnusedFeatureCannotReadAreAlike() {
+    start(2);
+    var overview = open(0, new Feature());
+    open(
+        1,
+        new Feature(),
+        "memberlist.requests.timeout=5000ms",
+        "memberlist.cluster-events.max-size=1024KB",
+        "memberlist.join.jdbc.expiry=soon");
+
+    var view = await(overview.instances());
+
+    assertThat(all(view.get("instances"), "answer")).containsOnly("ANSWERED");
+    assertThat(view.get("settings")).isEmpty();
+  }
+
+  /** A new property is compared, unless somebody decides otherwise and lists it here. */
+  @Test
+  void allPropertiesAreComparedButSecretsAndThoseOfOneInstance() {
+    start(1);
+    var context = new GenericApplicationContext();
+    context.refresh();
+    var settings =
+        ComparedSettings.of(
+            cluster.node(1).memberlist().config(), context, Optional.empty(), List.of());
+    var compared = new TreeSet<>(settings.common().keySet());
+    compared.addAll(settings.further().keySet());
+    var metadata = Path.of("target", "classes", "META-INF", "spring-configuration-metadata.json");
+    var properties = all(new JsonMapper().readTree(metadata).get("properties"), "name");
+
+    assertThat(properties).containsAll(compared);
+    assertThat(properties)
+        .filteredOn(name -> name.startsWith("memberlist.") && !compared.contains(name))
+        .map(name -> name.substring("memberlist.".length()))
+        .containsExactlyInAnyOrder(
+            "secret-key",
+            "encryption.keys",
+            "encryption.keyring-file",
+            "name",
+            "tags",
+            "metric-labels",
+            "bind-addr",
+            "bind-port",
+            "advertise-addr",
+            "advertise-network",
+            "advertise-port",
+            "dns-config-path",
+            "join.seeds",
+            "rejoin.peers-file",
+            "discovery.hostname",
+            "discovery.port",
+            "discovery.management-port",
+            "discovery.zone");
   }
 
   @Test

@@ -55,7 +55,17 @@ class ProblemsTest {
   private void report(String name, EventBacklog events, List<Trouble> own, JobStatus... jobs) {
     var report =
         new InstanceReport(
-            null, "1", events, own, List.of(jobs), List.of(), Map.of(), List.of(), false);
+            null,
+            "1",
+            events,
+            own,
+            List.of(jobs),
+            List.of(),
+            Map.of(),
+            Map.of(),
+            List.of(),
+            List.of(),
+            false);
     replies.put(name, Reply.of(ReportCodec.encode(report)));
   }
 
@@ -64,7 +74,7 @@ class ProblemsTest {
   }
 
   private MergedReports merged() {
-    return new MergedReports(replies, List.of(), List.of(), member -> true);
+    return new MergedReports(replies, List.of(), List.of());
   }
 
   private List<String> problems() {
@@ -176,5 +186,39 @@ class ProblemsTest {
             "FALLING_BEHIND: a is 499 events behind, the oldest for 22 s. a: The handler is stuck"
                 + " at Shop.java:12",
             "PACKETS_LOST: a: Packets were dropped");
+  }
+
+  @Test
+  void aLongTextIsWholeAndAnEndlessOneEndsAfterAWord() {
+    var sentences = "It says what follows. ".repeat(30);
+    report(
+        "a",
+        null,
+        List.of(
+            new Trouble("LONG", sentences, NOW),
+            new Trouble("ENDLESS", "several ".repeat(300), NOW)));
+
+    assertThat(problems().get(0)).endsWith("a: " + sentences);
+    assertThat(problems().get(1)).endsWith(" several ...").hasSizeLessThan(1100);
+  }
+
+  @Test
+  void aSettingThatAnotherVersionDoesNotKnowIsNoDifference() {
+    reportSettings("a", Map.of("shards of mail", "8"), Map.of("new", "1"));
+    reportSettings("b", Map.of(), Map.of());
+    assertThat(merged().settings()).map(each -> each.get("name")).containsExactly("shards of mail");
+
+    reportSettings("c", Map.of(), Map.of("new", ""));
+    assertThat(merged().settings().getFirst().toString())
+        .isEqualTo("{name=new, values=[{value=1, instances=[a]}, {instances=[c]}]}");
+  }
+
+  private void reportSettings(
+      String name, Map<String, String> common, Map<String, String> further) {
+    var report =
+        new InstanceReport(
+            null, "1", null, List.of(), List.of(), List.of(), common, further, List.of(), List.of(),
+            false);
+    replies.put(name, Reply.of(ReportCodec.encode(report)));
   }
 }

@@ -28,7 +28,9 @@ class ReportCodecTest {
                   "j", "s", "a", new JobStatus.Run("b", TIME, Duration.ofMillis(5), "E"))),
           List.of(new CacheStatus("c", List.of(new CacheStatus.Clear(TIME, "d", "r")))),
           Map.of("k", "v"),
+          Map.of(),
           List.of(new InstanceReport.Owner("m", 7, "a")),
+          List.of(),
           false);
 
   private static final String BYTES =
@@ -49,7 +51,17 @@ class ReportCodecTest {
 
   private static InstanceReport withJob(JobStatus job) {
     return new InstanceReport(
-        "2", "1", null, List.of(), List.of(job), List.of(), Map.of(), List.of(), false);
+        "2",
+        "1",
+        null,
+        List.of(),
+        List.of(job),
+        List.of(),
+        Map.of(),
+        Map.of(),
+        List.of(),
+        List.of(),
+        false);
   }
 
   @Test
@@ -87,6 +99,31 @@ class ReportCodecTest {
 
     assertThat(ReportCodec.decode(ReportCodec.encode(withJob(job))))
         .isEqualTo(withJob(new JobStatus("j", "s", "a", null)));
+  }
+
+  @Test
+  void furtherSettingsAndFailuresFollowWhatTheReleaseReads() {
+    var failure =
+        new Failure(
+            "c", "10.0.0.3:7946", true, TIME.plusSeconds(9), "d", "a", Duration.ofMinutes(5));
+    var report =
+        new InstanceReport(
+            REPORT.version(),
+            REPORT.library(),
+            REPORT.events(),
+            REPORT.problems(),
+            REPORT.jobs(),
+            REPORT.caches(),
+            REPORT.settings(),
+            Map.of("further", ""),
+            REPORT.owners(),
+            List.of(failure),
+            false);
+
+    var bytes = ReportCodec.encode(report);
+
+    assertThat(HexFormat.of().formatHex(bytes)).startsWith(BYTES);
+    assertThat(ReportCodec.decode(bytes)).isEqualTo(report);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.ui;
 import io.memberlist.Memberlist;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,14 @@ public interface ClusterViews {
    */
   default List<ShardTable> shards(View view) {
     return List.of();
+  }
+
+  /**
+   * Returns how the node of a view asks its instances and looks up owners, if it can. The source
+   * stays the same for as long as that node runs.
+   */
+  default Optional<OverviewSource> overview(View view) {
+    return Optional.empty();
   }
 
   /** Returns the path of the controls, relative to the context path, or null if there are none. */

@@ -97,6 +97,12 @@ final class Incident {
     members.put(node, status);
   }
 
+  /** Forgets how the members fared, and keeps the steps. */
+  void forgetMembers() {
+    members.clear();
+    lastStepAt.clear();
+  }
+
   /** Returns whether a command for the member has shown no effect so far. */
   boolean awaits(String node) {
     return lastStepAt.containsKey(node) && !members.containsKey(node);
@@ -110,6 +116,11 @@ final class Incident {
 
   boolean open() {
     return members.keySet().stream().anyMatch(this::isOpenFor);
+  }
+
+  /** Returns whether it is open, or a command has shown no effect so far. */
+  boolean isUnderWay() {
+    return open() || lastStepAt.keySet().stream().anyMatch(this::awaits);
   }
 
   /** Returns whether this incident's cause explains that a member gets into trouble now. */
@@ -230,6 +241,12 @@ final class Incident {
   String json() {
     var first = lastStepAt.isEmpty() ? null : lastStepAt.keySet().iterator().next();
     var json = new JsonWriter().object().field("id", id).field("n", first).field("open", open());
+    if (cause == Cause.CUT) {
+      json.field("cut", true);
+    }
+    if (healedAt != null) {
+      json.field("healed", healedAt.longValue());
+    }
     json.name("members").object();
     members.forEach((name, status) -> json.field(name, status.name()));
     json.endObject().name("steps").array();

@@ -145,10 +145,27 @@ final class IncidentTracker {
         details("via", trace.helpers(), "tcp", trace.stream(), "nacks", trace.nacks()));
   }
 
-  /** Adds a detail to the member's latest suspicion. */
-  void amend(String node, String name, Object value) {
+  /** Drops what a node that stops will never see the end of. A cut goes on without its members. */
+  void abandon() {
+    incidents.removeIf(incident -> incident.isUnderWay() && !incident.isStandingCut());
+    changed.retainAll(incidents);
+    newest(Incident::isStandingCut).ifPresent(Incident::forgetMembers);
+    pendingProbes.clear();
+  }
+
+  /** Ends the incident that stopped this view's own node, which gets no events about itself. */
+  void restarted(String self, long now) {
+    newest(incident -> incident.awaits(self))
+        .ifPresent(incident -> {
+          incident.status(self, Status.BACK);
+          step(incident, now, "returned", self, Map.of());
+        });
+  }
+
+  /** Adds a detail to the latest step of a kind for a suspected or missing member. */
+  void amend(String kind, String node, String name, Object value) {
     findOpen(node)
-        .filter(incident -> incident.amend("suspected", node, name, value))
+        .filter(incident -> incident.amend(kind, node, name, value))
         .ifPresent(changed::add);
   }
 

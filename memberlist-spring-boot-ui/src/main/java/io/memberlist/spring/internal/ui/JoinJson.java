@@ -1,13 +1,14 @@
 package io.memberlist.spring.internal.ui;
 
-import io.memberlist.internal.node.JoinProgress;
+import io.memberlist.internal.node.JoinProgressSource;
 
 /** Writes the join status as JSON. */
 final class JoinJson {
 
   private JoinJson() {}
 
-  static String of(JoinProgress status) {
+  static String of(JoinProgressSource join) {
+    var status = join.get();
     var json =
         new JsonWriter()
             .object()
@@ -15,7 +16,7 @@ final class JoinJson {
             .field("attempts", status.attempts())
             .field("seeds", status.seeds());
     if (!status.joined()) {
-      json.field("failures", status.failures());
+      json.field("failures", status.failures()).field("refused", join.wasRefused());
     }
     var next = status.nextAttempt();
     if (next != null) {

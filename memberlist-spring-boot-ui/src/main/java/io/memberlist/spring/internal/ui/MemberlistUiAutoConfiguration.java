@@ -5,6 +5,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.internal.node.JoinProgressSource;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.web.server.ConditionalOnManagementPort;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
@@ -46,13 +47,16 @@ public final class MemberlistUiAutoConfiguration {
   @Bean
   ViewRecorder memberlistUiRecorder(
       Recorders recorders, Config config, ObjectProvider<Memberlist> memberlist) {
-    var node = SingletonSupplier.of(memberlist::getObject);
-    return recorders.ofLocal(config.name(), () -> node.obtain().config().name());
+    return recorders.ofLocal(config.name(), SingletonSupplier.of(memberlist::getObject)::obtain);
   }
 
   @Bean
   @ConditionalOnMissingBean
-  ClusterViews memberlistUiViews(Memberlist memberlist, ObjectProvider<ShardTable.Source> shards) {
+  ClusterViews memberlistUiViews(
+      Memberlist memberlist,
+      ObjectProvider<ShardTable.Source> shards,
+      ObjectProvider<OverviewSource> overviews) {
+    var overview = Optional.ofNullable(overviews.getIfUnique());
     var source = shards.getIfUnique(() -> List::of);
     return new ClusterViews() {
       @Override
@@ -63,6 +67,11 @@ public final class MemberlistUiAutoConfiguration {
       @Override
       public List<ShardTable> shards(View view) {
         return source.tables();
+      }
+
+      @Override
+      public Optional<OverviewSource> overview(View view) {
+        return overview;
       }
     };
   }
@@ -75,7 +84,6 @@ public final class MemberlistUiAutoConfiguration {
       JoinProgressSource join,
       MemberlistUiProperties properties,
       ObjectProvider<Clock> clock,
-      ObjectProvider<OverviewSource> overview,
       ObjectProvider<EndpointLocation> endpoints,
       PageLocation location,
       Environment environment) {
@@ -83,16 +91,13 @@ public final class MemberlistUiAutoConfiguration {
     var path = endpoint == null ? null : endpoint.path();
     var operations = endpoint != null && endpoint.operations() ? location.linkTo(endpoint) : null;
     var application = environment.getProperty("spring.application.name", "application");
-    var hub =
-        new UiHub(
-            views,
-            recorders,
-            new PageHead(application, properties.isTraffic(), path, operations),
-            join::get,
-            clock.getIfUnique(Clock::systemUTC),
-            UiPaths.maxClients(properties));
-    overview.ifUnique(hub::show);
-    return hub;
+    return new UiHub(
+        views,
+        recorders,
+        new PageHead(application, properties.isTraffic(), path, operations),
+        join,
+        clock.getIfUnique(Clock::systemUTC),
+        UiPaths.maxClients(properties));
   }
 
   @Bean

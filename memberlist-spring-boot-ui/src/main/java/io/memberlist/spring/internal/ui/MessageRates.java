@@ -22,13 +22,21 @@ final class MessageRates {
   private record Sample(
       long at, long ping, long gossip, long sync, long user, long bytes, long dropped) {}
 
-  private final Memberlist memberlist;
+  private Memberlist memberlist;
   private final Deque<Sample> samples = new ArrayDeque<>();
   private Sample totals;
 
   MessageRates(Memberlist memberlist, long now) {
     this.memberlist = memberlist;
     totals = totals(now);
+  }
+
+  /** Goes on with the node that has replaced the sampled one, if the view has restarted. */
+  void follow(Memberlist current, long now) {
+    if (current != memberlist) {
+      memberlist = current;
+      totals = totals(now);
+    }
   }
 
   private Sample totals(long now) {

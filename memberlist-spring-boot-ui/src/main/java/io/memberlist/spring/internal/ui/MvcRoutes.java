@@ -69,7 +69,10 @@ final class MvcRoutes {
   private ServerResponse owner(ServerRequest request) {
     return ServerResponse.ok()
         .contentType(MediaType.APPLICATION_JSON)
-        .body(hub.ownerJson(UiPaths.key(request::param)).join().getBytes(UTF_8));
+        .body(
+            hub.ownerJson(request.param("view").orElse(null), UiPaths.key(request::param))
+                .join()
+                .getBytes(UTF_8));
   }
 
   private ServerResponse events(ServerRequest request) {

@@ -1,5 +1,6 @@
 package io.memberlist.spring.internal.ui;
 
+import io.memberlist.Memberlist;
 import java.time.Clock;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,9 +30,9 @@ public final class Recorders {
   }
 
   /** Returns the recorder of the local view, which keeps it if its node is renamed at the join. */
-  ViewRecorder ofLocal(String name, Supplier<String> currentName) {
-    var recorder = of(name);
-    firstName = view -> view.equals(currentName.get()) ? name : view;
+  ViewRecorder ofLocal(String name, Supplier<Memberlist> node) {
+    var recorder = of(name).listeningTo(node);
+    firstName = view -> view.equals(node.get().config().name()) ? name : view;
     return recorder;
   }
 
@@ -47,6 +48,18 @@ public final class Recorders {
    */
   public void harm(@Nullable String node, String text) {
     byView.values().forEach(recorder -> recorder.harm(node, text));
+  }
+
+  /** Records a command that stops a member. Its own view records nothing until it restarts. */
+  public void stop(String node, String text) {
+    of(node).stop(node, text);
+    harm(node, text);
+  }
+
+  /** Records a command that restarts a member. */
+  public void restart(String node, String text) {
+    repair(node, text);
+    of(node).restart(node, text);
   }
 
   /**

@@ -2,19 +2,21 @@ package io.memberlist.spring.internal.ui;
 
 import io.memberlist.Node;
 import io.memberlist.internal.guard.CleanThreads;
-import io.memberlist.internal.node.JoinProgress;
+import io.memberlist.internal.node.JoinProgressSource;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,7 @@ public final class UiHub {
   private final ClusterViews views;
   private final Recorders recorders;
   private final PageHead head;
-  private final Supplier<? extends JoinProgress> join;
+  private final JoinProgressSource join;
   private final Clock clock;
   private final int maxClients;
   private final CleanThreads clean = CleanThreads.withCurrentLoader();
@@ -60,7 +62,7 @@ public final class UiHub {
   private long unwatchedAfter = -1;
 
   private int ticks;
-  private volatile @Nullable OverviewFeed overview;
+  private final Map<String, OverviewFeed> overviews = new ConcurrentHashMap<>();
 
   /** The threads that exist while a page is open. */
   private record Threads(ScheduledExecutorService ticker, ExecutorService writers) {}
@@ -78,7 +80,7 @@ public final class UiHub {
       ClusterViews views,
       Recorders recorders,
       PageHead head,
-      Supplier<? extends JoinProgress> join,
+      JoinProgressSource join,
       Clock clock,
       int maxClients) {
     this.views = views;
@@ -89,18 +91,23 @@ public final class UiHub {
     this.maxClients = maxClients;
   }
 
-  /** Adds the view of all instances to the pages. They are asked only while a page is open. */
-  void show(OverviewSource source) {
-    overview = new OverviewFeed(source, clock);
+  /** Returns the owner of a key according to a view as one JSON object, for {@code GET owner}. */
+  CompletableFuture<String> ownerJson(@Nullable String view, String key) {
+    var none = OverviewFeed.notice("There is no view of all instances.");
+    return overview(viewOrLocal(view))
+        .map(feed -> feed.ownerJson(key))
+        .orElseGet(() -> CompletableFuture.completedFuture(OverviewFeed.toJson(none)));
   }
 
-  /** Returns the owner of a key as one JSON object, for {@code GET owner}. */
-  CompletableFuture<String> ownerJson(String key) {
-    var feed = overview;
-    return feed == null
-        ? CompletableFuture.completedFuture(
-            OverviewFeed.notice("There is no view of all instances."))
-        : feed.ownerJson(key);
+  /** Returns the feed of a view's own overview. A node that has restarted gets a new one. */
+  private Optional<OverviewFeed> overview(ClusterViews.View view) {
+    return views
+        .overview(view)
+        .map(source ->
+            overviews.compute(
+                view.name(),
+                (_, feed) ->
+                    feed != null && feed.reads(source) ? feed : new OverviewFeed(source, clock)));
   }
 
   /**
@@ -122,7 +129,8 @@ public final class UiHub {
       var threads = running == null ? start() : running;
       running = threads;
       var client =
-          new PageClient(viewNameOrLocal(view), traffic, sink, threads.writers(), clock.millis());
+          new PageClient(
+              viewOrLocal(view).name(), traffic, sink, threads.writers(), clock.millis());
       clients.add(client);
       threads.ticker().execute(() -> initialize(client, lastEventId));
       return true;
@@ -141,12 +149,9 @@ public final class UiHub {
     return views.views().getFirst();
   }
 
-  private String viewNameOrLocal(@Nullable String view) {
-    return views.views().stream()
-        .map(ClusterViews.View::name)
-        .filter(name -> name.equals(view))
-        .findFirst()
-        .orElseGet(() -> localView().name());
+  private ClusterViews.View viewOrLocal(@Nullable String name) {
+    var view = name == null ? null : view(name);
+    return view == null ? localView() : view;
   }
 
   private void initialize(PageClient client, @Nullable String lastEventId) {
@@ -200,15 +205,16 @@ public final class UiHub {
       Map<String, Object> shared) {
     var pageState = PageStateReader.read(view, nodes, scores(), cache);
     if (view.name().equals(localView().name())) {
-      pageState.fields().put("join", JoinJson.of(join.get()));
+      pageState.fields().put("join", JoinJson.of(join));
     }
     var recorder = recorders.of(view.name());
+    var roster =
+        new OverviewFeed.Roster(
+            names(view.memberlist().members()), names(view.memberlist().missing()));
     if (!nodes.isEmpty()) {
       // A member that is back is listed before the recorder hears of it.
       recorder.expected(
-          Stream.of(view.memberlist().missing(), view.memberlist().members())
-              .flatMap(List::stream)
-              .map(Node::name)
+          Stream.concat(roster.members().stream(), roster.missing().stream())
               .collect(Collectors.toSet()));
     }
     var flapping = recorder.flapping();
@@ -219,13 +225,14 @@ public final class UiHub {
     if (!shards.isEmpty()) {
       pageState.fields().put("shards", ShardTable.json(shards));
     }
-    var instances = overview;
-    if (instances != null) {
-      pageState.fields().put("overview", instances.json());
-    }
+    overview(view).ifPresent(feed -> pageState.fields().put("overview", feed.json(roster)));
     shared.forEach(
         (name, value) -> pageState.fields().put(name, new JsonWriter().any(value).toString()));
     return pageState;
+  }
+
+  private static Set<String> names(List<Node> nodes) {
+    return nodes.stream().map(Node::name).collect(Collectors.toSet());
   }
 
   /** Returns the health scores of the nodes that are neither killed nor frozen. */
@@ -240,10 +247,7 @@ public final class UiHub {
   /** Returns the state of a view as one JSON object, for {@code GET state}. */
   public String stateJson(@Nullable String view) {
     long now = clock.millis();
-    var chosen = view(viewNameOrLocal(view));
-    if (chosen == null) {
-      return "{}";
-    }
+    var chosen = viewOrLocal(view);
     var recorder = recorders.of(chosen.name());
     return new ViewFeed(
             recorder,
@@ -319,6 +323,7 @@ public final class UiHub {
       return;
     }
     var feed = feed(view, now);
+    feed.rates().follow(view.memberlist(), now);
     var nodes = view.memberlist().allNodes();
     feed.recordConfirmations(view, nodes, now);
     var pageState = readState(view, nodes, feed.jsonCache(), shared);

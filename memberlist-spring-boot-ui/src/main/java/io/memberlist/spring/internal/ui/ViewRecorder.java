@@ -3,14 +3,20 @@ package io.memberlist.spring.internal.ui;
 import io.memberlist.ConflictDelegate;
 import io.memberlist.EventDelegate;
 import io.memberlist.JoinResult;
+import io.memberlist.Memberlist;
 import io.memberlist.Node;
+import io.memberlist.NodeDetails;
 import io.memberlist.NodeState;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +40,13 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
   private long sequence;
 
   /**
+   * A node that is being killed still has its suspicions, but they say nothing about the others.
+   */
+  private boolean stopped;
+
+  private volatile Function<String, Optional<Instant>> lastAnswer = _ -> Optional.empty();
+
+  /**
    * A membership change as this node saw it.
    *
    * @param node the member after the change
@@ -51,6 +64,12 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
     this.clock = clock;
   }
 
+  /** Names the node whose events arrive here, so that a failure can be timed. */
+  public ViewRecorder listeningTo(Supplier<Memberlist> node) {
+    lastAnswer = member -> node.get().details(member).map(NodeDetails::lastAck);
+    return this;
+  }
+
   @Override
   public void notifyJoin(Node node) {
     add("joined", node, List.of());
@@ -58,7 +77,17 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
 
   @Override
   public void notifyLeave(Node node) {
-    add(node.state() == NodeState.DEAD ? "failed" : "left", node, List.of());
+    if (node.state() == NodeState.DEAD) {
+      failed(node, lastAnswer.apply(node.name()));
+    } else {
+      add("left", node, List.of());
+    }
+  }
+
+  /** Keeps the time of the last answer, which the node drops long before it gives the member up. */
+  private synchronized void failed(Node node, Optional<Instant> heard) {
+    add("failed", node, List.of());
+    heard.ifPresent(time -> incidents.amend("failed", node.name(), "heard", time.toEpochMilli()));
   }
 
   @Override
@@ -92,6 +121,9 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
   }
 
   private synchronized void add(String kind, Node node, List<String> by) {
+    if (stopped) {
+      return;
+    }
     long now = clock.millis();
     append(new LogEntry(++sequence, now, kind, node.name(), by, null));
     incidents.onEvent(kind, node, by, now);
@@ -112,7 +144,9 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
    * @param text a description for the reader
    */
   public synchronized void note(String kind, @Nullable String node, @Nullable String text) {
-    append(new LogEntry(++sequence, clock.millis(), kind, node, List.of(), text));
+    if (!stopped) {
+      append(new LogEntry(++sequence, clock.millis(), kind, node, List.of(), text));
+    }
   }
 
   /** Adds an entry for the shards that have changed their owner since the last call. */
@@ -137,13 +171,36 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
   }
 
   synchronized void harm(@Nullable String node, String text) {
-    note("control", node, text);
-    incidents.harm(node, text, clock.millis());
+    if (concerns(node)) {
+      note("control", node, text);
+      incidents.harm(node, text, clock.millis());
+    }
   }
 
   synchronized void repair(@Nullable String node, String text) {
-    note("control", node, text);
-    incidents.repair(node, text, clock.millis());
+    if (concerns(node)) {
+      note("control", node, text);
+      incidents.repair(node, text, clock.millis());
+    }
+  }
+
+  /** A stopped node misses what happens to other members, but may restart while a cut lasts. */
+  private boolean concerns(@Nullable String node) {
+    return !stopped || node == null;
+  }
+
+  /** Records the command that stops this view's own node, and no events from then on. */
+  synchronized void stop(String self, String text) {
+    incidents.abandon();
+    harm(self, text);
+    stopped = true;
+  }
+
+  /** Records the command that has restarted this view's own node. */
+  synchronized void restart(String self, String text) {
+    stopped = false;
+    repair(self, text);
+    incidents.restarted(self, clock.millis());
   }
 
   /** Ends the incidents of failed members that are neither missing any longer nor back. */
@@ -163,7 +220,7 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
 
   /** Records how long a new suspicion lasts if nobody confirms it. */
   synchronized void suspicionTimeout(String node, long millis) {
-    incidents.amend(node, "ms", millis);
+    incidents.amend("suspected", node, "ms", millis);
   }
 
   /** Records a probe that was answered neither directly nor indirectly. */
@@ -188,7 +245,7 @@ public final class ViewRecorder implements EventDelegate, ConflictDelegate {
    * @param told for each message, its sender, its receiver, and the milliseconds since the first
    */
   public synchronized void told(String node, List<?> told) {
-    incidents.amend(node, "told", told);
+    incidents.amend("suspected", node, "told", told);
   }
 
   synchronized List<LogEntry> since(long seen) {

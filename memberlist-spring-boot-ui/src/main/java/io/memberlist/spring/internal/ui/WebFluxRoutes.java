@@ -99,7 +99,8 @@ final class WebFluxRoutes {
   }
 
   private Mono<ServerResponse> owner(ServerRequest request) {
-    return Mono.fromFuture(hub.ownerJson(UiPaths.key(request::queryParam)))
+    var view = request.queryParam("view").orElse(null);
+    return Mono.fromFuture(hub.ownerJson(view, UiPaths.key(request::queryParam)))
         .flatMap(json ->
             secured(ServerResponse.ok())
                 .contentType(MediaType.APPLICATION_JSON)

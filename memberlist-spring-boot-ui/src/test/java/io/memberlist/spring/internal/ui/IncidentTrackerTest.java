@@ -379,4 +379,40 @@ class IncidentTrackerTest {
         new Node.Versions(1, 5, 2, 0, 0, 0),
         null);
   }
+
+  @Test
+  void aViewThatWasKilledHasItsKillAndItsReturnAndNothingFromBetween() {
+    recorder.harm("c", "killed c");
+    suspected("c", "a");
+    recorder.stop("a", "killed a");
+    suspected("b", "a");
+    failed("b");
+    recorder.harm("d", "paused d");
+    pass(20);
+    recorder.restart("a", "restarted a");
+    back("a");
+
+    assertThat(recorder.allIncidents())
+        .singleElement()
+        .asString()
+        .contains("\"members\":{\"a\":\"BACK\"}")
+        .containsSubsequence("killed a", "restarted a", "returned")
+        .containsOnlyOnce("returned");
+    assertThat(recorder.since(0)).map(LogEntry::node).doesNotContain("b", "d");
+  }
+
+  @Test
+  void aViewThatRestartsDuringACutKnowsOfTheCut() {
+    recorder.stop("a", "told a to leave");
+    recorder.harm(null, "cut the network");
+    recorder.restart("a", "restarted a");
+    assertThat(recorder.allIncidents().getFirst())
+        .contains("\"cut\":true")
+        .doesNotContain("healed");
+
+    pass(9);
+    recorder.repair(null, "healed the network");
+
+    assertThat(recorder.allIncidents().getFirst()).contains("\"healed\":" + now);
+  }
 }
