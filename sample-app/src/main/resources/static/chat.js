@@ -29,10 +29,16 @@ function ask() {
   if (socket.readyState === WebSocket.OPEN) send('SUBSCRIBE', { id: 'instance', destination: '/app/instance' });
 }
 
-function ready({ name, others }) {
-  document.title = `Chat on ${name}`;
-  const audience = others.length ? `Its browsers hear you, and those of ${others.join(', ')}` : 'Only its browsers hear you, because it reaches no other instance';
-  const words = `Connected to ${name}. ${audience}.`;
+function audience({ relays, others, deaf }) {
+  const only = 'Only its browsers hear you, because';
+  if (!relays) return `${only} memberlist.websocket.enabled is off on it`;
+  if (others.length) return `Its browsers hear you, and those of ${others.join(', ')}`;
+  return deaf.length ? `${only} memberlist.websocket.enabled is off on ${deaf.join(', ')}` : `${only} it reaches no other instance`;
+}
+
+function ready(instance) {
+  document.title = `Chat on ${instance.name}`;
+  const words = `Connected to ${instance.name}. ${audience(instance)}.`;
   if (status.textContent !== words) status.textContent = words;
   button.disabled = false;
   send('UNSUBSCRIBE', { id: 'instance' });

@@ -1,42 +1,71 @@
 /** Adds the demo's controls to the live page, which loads this module if there are demo nodes. */
 import { html, nothing, render } from '../lib/lit-html/lit-html.js';
 import { repeat } from '../lib/lit-html/directives/repeat.js';
-import { clock } from '../words.js';
+import { clock, entry, list, seconds } from '../words.js';
 
-/** The steps of the guided tour. Each is [title, subtitle, button label, command, explanation, completion test]. */
+/**
+ * The steps of the guided tour. `outcome` says what came of a step, once it is done. It reads only what the server
+ * reports, so it does not matter who gave the command, or whether the page has been reloaded since.
+ */
 const TOUR = [
-  ['Kill a member', 'and see the others take its job and shards.', 'Kill', 'kill',
-    'Nobody is notified. A ping goes unanswered, others try as well, and only then is the member suspected. If it does not speak up in time, it counts as missing, and its job and shards go to the others.',
-    (s) => s.stories.some((x) => did(x, 'killed') && has(x, 'everybody-knows'))],
-  ['Pause one for 3 seconds', 'and see it stay in the cluster.', 'Pause', 'pause',
-    'The suspicion reaches the suspect, too. It tells everybody that it is alive, so a short pause does not get it removed.',
-    (s) => s.stories.some((x) => did(x, 'paused') && has(x, 'refuted'))],
-  ['Cut the network in two', 'and see what each side believes.', 'Cut', 'cut',
-    'Pings no longer get through, so each side reports the other as missing.',
-    (s) => (s.groups?.length ?? 1) > 1],
-  ['Heal the network', 'and see both sides reconnect.', 'Heal', 'heal',
-    'Nodes remember the members they have lost and keep trying to reach them. The first that answers brings both sides together.',
-    (s, seen) => seen.cut && (s.groups?.length ?? 1) === 1],
-  ['Slow a member down', 'and see it give others more time.', 'Slow down', 'slow',
-    'A slow member cannot tell whether others are silent or it is late itself. So it counts its own failures, and gives the others more time.',
-    (s, seen) => seen.doubted],
+  {
+    title: 'Kill a member', shows: 'and see the others take its job and shards.', label: 'Kill', command: 'kill', effect: 'killed',
+    how: 'Nobody is notified. A ping goes unanswered, others try as well, and only then is the member suspected. If it does not speak up in time, it counts as missing, and its job and shards go to the others.',
+    outcome(state) {
+      const [command, known] = sequel(state, 'killed', 'everybody-knows');
+      return known && `Everybody knew after ${seconds(known.t - command.t)} that ${command.n} is missing.`;
+    },
+  },
+  {
+    title: 'Pause one for 3 seconds', shows: 'and see it stay in the cluster.', label: 'Pause', command: 'pause', effect: 'paused',
+    how: 'The suspicion reaches the suspect, too. It tells everybody that it is alive, so a short pause does not get it removed.',
+    outcome(state) {
+      const [command, answer] = sequel(state, 'paused', 'refuted');
+      return answer && `${command.n} was suspected, but answered in time.`;
+    },
+  },
+  {
+    title: 'Cut the network in two', shows: 'and see what each side believes.', label: 'Cut', command: 'cut',
+    how: 'Pings no longer get through, so each side reports the other as missing.',
+    outcome(state, demo) {
+      if (!demo.cut) return undefined;
+      if (state.groups.length > 1) return `${state.groups.map(list).join(' | ')}: the sides no longer see each other.`;
+      const stopped = (name) => ['killed', 'left'].includes(demo.nodes.find((n) => n.name === name)?.status);
+      return demo.cut.some((side) => side.every(stopped)) && 'The network is cut, but nobody runs on the other side.';
+    },
+  },
+  {
+    title: 'Heal the network', shows: 'and see both sides reconnect.', label: 'Heal', command: 'heal',
+    how: 'Nodes remember the members they have lost and keep trying to reach them. The first that answers brings both sides together.',
+    outcome: (state, demo) => !demo.cut && state.groups.length === 1 && 'Both sides are together again.',
+  },
+  {
+    title: 'Slow a member down', shows: 'and see it give others more time.', label: 'Slow down', command: 'slow', effect: 'slow',
+    how: 'A slow member cannot tell whether others are silent or it is late itself. So it counts its own failures, and gives the others more time.',
+    outcome(state, demo) {
+      const slow = demo.nodes.find((n) => n.status === 'slow' && state.members.get(n.name)?.h >= 1);
+      return slow && `${slow.name} has noticed that it is slow, and gives the others more time.`;
+    },
+  },
 ];
 
 const KEY_BYTES = 32;
 /** A refusal stays at least this long, because the page may learn of its cause only after the server. */
 const REFUSAL_MS = 5000;
+const ECHO_MS = 10_000;
+const HEADERS = { 'Content-Type': 'application/json', 'X-Memberlist-Demo': '1' };
 const KEY_ITEM = 'memberlist.demo.key.';
 
 function euros(cents) {
   return `€${(cents / 100).toFixed(2)}`;
 }
 
-function has(story, kind) {
-  return story.steps.some((s) => s.k === kind);
-}
-
-function did(story, what) {
-  return story.steps.some((s) => s.k === 'control' && s.text.startsWith(what));
+/** Returns a visitor's command and the step of a kind that followed it, or nothing if no incident has both. */
+function sequel(state, verb, kind) {
+  return state.stories.map(({ steps }) => {
+    const command = steps.find((s) => s.k === 'control' && s.text.startsWith(verb));
+    return [command, command && steps.find((s) => s.k === kind && s.t >= command.t)];
+  }).find(([, step]) => step) ?? [];
 }
 
 export function start({ state, ui, changed, base }) {
@@ -49,9 +78,9 @@ export function start({ state, ui, changed, base }) {
   const commanded = new Map();
   /** The number of commands that the server has not yet answered. */
   let pending = 0;
-  const seen = { cut: false, slowed: null, doubted: false };
   const tourItem = `memberlist.demo.tour.${state.hello.instance}`;
-  let at = Number(sessionStorage.getItem(tourItem));
+  /** The index of the tour's step, what came of the one before, and whether the visitor has closed the tour. */
+  let progress = JSON.parse(sessionStorage.getItem(tourItem)) ?? { at: 0, outcome: '', closed: false };
 
   const find = (name) => demo.nodes.find((n) => n.name === name);
   const status = (name) => commanded.get(name) ?? find(name)?.status;
@@ -61,7 +90,7 @@ export function start({ state, ui, changed, base }) {
 
   /** Returns whether a refusal names a member that is still suspected, missing, stopped or cut off. */
   function namesAnAbsentee(refusal) {
-    const troubled = [...state.everyone.values()].filter((m) => ['SUSPECT', 'DEAD'].includes(m.s)).map((m) => m.n);
+    const troubled = [...state.recorded.values()].filter((m) => ['SUSPECT', 'DEAD'].includes(m.s)).map((m) => m.n);
     const outside = demo.nodes.map((n) => n.name).filter((name) => !runs(name) || !isMember(name));
     return [...troubled, ...outside].some((name) => refusal.includes(`'${name}'`) || refusal.startsWith(`${name} `));
   }
@@ -72,12 +101,14 @@ export function start({ state, ui, changed, base }) {
    */
   async function call(method, path, body = {}, { doing, achieved } = {}) {
     const subject = `${method} ${path}`;
+    // The visitor wants to see what comes of it, not an incident that was picked earlier.
+    if (!ui.replay) ui.setStory(null);
     notes.delete('unavailable');
-    notes.set(subject, { text: doing, holds: () => Boolean(doing) });
+    notes.set(subject, { text: doing, holds: () => true });
     pending += 1;
     changed();
     const answer = await fetch(`${base}${path}`, {
-      method, body: JSON.stringify(body), headers: { 'Content-Type': 'application/json', 'X-Memberlist-Demo': '1' },
+      method, body: JSON.stringify(body), headers: HEADERS,
     }).catch(() => null);
     pending -= 1;
     await refresh();
@@ -108,6 +139,25 @@ export function start({ state, ui, changed, base }) {
     changed();
   }
 
+  /**
+   * Sends a command whose outcome only the timeline tells. A narrow screen has no room for that beside the picture, so
+   * a message repeats the latest entry of the outcome's kind.
+   */
+  async function echoed(kind, ...request) {
+    const before = Math.max(0, ...state.log.map((e) => e.q));
+    const { view } = state;
+    if (!await call(...request)) return;
+    const until = performance.now() + ECHO_MS;
+    const latest = () => state.log.find((e) => e.q > before && e.k === kind) ?? state.log.find((e) => e.q > before && e.k === 'control');
+    notes.set('echo', {
+      get text() { return latest() ? entry(latest()).slice(1).join(' ').trim() : ''; },
+      holds: () => ui.narrow && state.view === view && performance.now() < until,
+    });
+  }
+
+  /** Returns the key in use, if this tab has made it. */
+  const ownKey = () => sessionStorage.getItem(KEY_ITEM + demo.key);
+
   /** Returns the member whose tag a visitor can change. */
   const taggable = () => demo.nodes.findLast((n) => !n.protected && runs(n.name));
 
@@ -131,19 +181,19 @@ export function start({ state, ui, changed, base }) {
       sessionStorage.setItem(KEY_ITEM + fingerprint, key);
       call('POST', '/keys', { key }, { doing: 'Changing the key…' });
     },
-    'old-key': () => call('DELETE', '/keys', {}, { doing: 'Removing the old key…' }),
-    event: () => call('POST', '/events', { node: state.hello.self, text }),
+    'old-key': () => echoed('key', 'DELETE', '/keys', {}, { doing: 'Removing the old key…' }),
+    event: () => commands.send(state.hello.self),
     price: (name = state.hello.self) => node(name, 'price'),
-    send: (name) => call('POST', '/events', { node: name, text }),
+    send: (name) => echoed('event', 'POST', '/events', { node: name, text }),
     kill: (name) => node(name, 'kill', undefined, 'killed'),
     leave: (name) => node(name, 'leave', undefined, 'left'),
     pause: (name) => node(name, 'pause', { for: '3s' }, 'paused'),
-    slow: (name) => { seen.slowed = name; node(name, 'slow', { delay: '1500ms' }, 'slow'); },
+    slow: (name) => node(name, 'slow', { delay: '1500ms' }, 'slow'),
     resume: (name) => node(name, 'resume', undefined, 'running'),
     start: (name) => node(name, 'start', undefined, 'running'),
     tags: () => {
       const { name, tags } = taggable();
-      call('PUT', `/nodes/${encodeURIComponent(name)}/tags`, { ...tags, zone: { a: 'b', b: 'c', c: 'a' }[tags?.zone] ?? 'a' });
+      echoed('updated', 'PUT', `/nodes/${encodeURIComponent(name)}/tags`, { ...tags, zone: { a: 'b', b: 'c', c: 'a' }[tags?.zone] ?? 'a' });
     },
   };
 
@@ -151,13 +201,13 @@ export function start({ state, ui, changed, base }) {
   function actions(name) {
     const look = state.matrix?.names.includes(name) && name !== state.view && runs(name) ? [{ id: 'look', label: 'Look from here', run: () => ui.look(name) }] : [];
     const member = find(name);
-    if (!member || member.protected) {
-      return member ? [{ id: 'kill', label: 'Kill', why: 'this node serves the page', run() {} }, ...look] : look;
-    }
-    const item = (id, label) => ({ id, label, why: lost(), run: () => commands[id](name) });
+    if (!member) return look;
+    const item = (id, label, why = lost()) => ({ id, label, why, run: () => commands[id](name) });
+    const uses = [item('send', 'Send an event'), item('price', 'Raise the price')];
+    if (member.protected) return [item('kill', 'Kill', 'it serves this page'), ...uses, ...look];
     const living = [
       item('kill', 'Kill'), item('pause', 'Pause 3 s'), status(name) === 'slow' ? item('resume', 'Back to full speed') : item('slow', 'Slow down'),
-      item('leave', 'Leave'), item('send', 'Send an event'), item('price', 'Raise the price'),
+      item('leave', 'Leave'), ...uses,
     ];
     return [...(runs(name) ? living : [item('start', 'Start again')]), ...look];
   }
@@ -189,9 +239,9 @@ export function start({ state, ui, changed, base }) {
   /** Renders the messages whose cause lasts, and the key in use if this tab has made it. */
   function messages() {
     notes.forEach((note, subject) => { if (!note.holds()) notes.delete(subject); });
-    const key = sessionStorage.getItem(KEY_ITEM + demo.key);
+    const key = ownKey();
     const option = `--memberlist.secret-key=${key}`;
-    return html`<div id="notes" role="status">${[...notes.values()].map((note) => html`<p>${note.text}</p>`)}
+    return html`<div id="notes" role="status">${[...notes.values()].filter((note) => note.text).map((note) => html`<p>${note.text}</p>`)}
       ${key ? html`<p id="key"><span>Start further processes with <span class="mono">${option}</span></span>
         <button type="button" aria-label="Copy the option with the key" @click=${() => ui.copy(option)}>Copy</button></p>` : nothing}</div>`;
   }
@@ -199,6 +249,7 @@ export function start({ state, ui, changed, base }) {
   function toolbar() {
     const price = button('price', 'Raise the price');
     const noText = () => (text.trim() ? lost() : 'the event needs a text');
+    const keyUnknown = () => (ownKey() ? lost() : 'further processes would need the key in use, which this tab does not know: change the key here first');
     const unlisted = demo.nodes.map((n) => n.name).filter((name) => !runs(name) && !state.everyone.has(name));
     return html`<div class="toolbar" role="group" aria-label="Commands">
       ${button('add', 'Add a member')}${demo.cut ? button('heal', 'Heal the network') : button('cut', 'Cut the network')}
@@ -206,7 +257,7 @@ export function start({ state, ui, changed, base }) {
       <details class="more-commands"><summary>More</summary><div>${ui.narrow ? price : nothing}
         ${unlisted.map((name) => button('start', `Start ${name} again`, lost, name))}
         ${button('key', 'Change the key', () => (state.keys ? lost() : 'not encrypted: start with memberlist.secret-key'))}
-        ${state.keys > 1 ? button('old-key', 'Remove the old key') : nothing}
+        ${state.keys > 1 ? button('old-key', 'Remove the old key', keyUnknown) : nothing}
         ${button('tags', 'Change a tag', () => (taggable() ? lost() : 'no demo member is running'))}
         <form @submit=${(e) => { e.preventDefault(); give('event', noText); }}><label for="event-text">Event text</label>
           <input id="event-text" maxlength="200" .value=${text} @input=${(e) => { text = e.target.value; changed(); }}>${button('event', 'Send an event', noText)}</form>
@@ -218,27 +269,40 @@ export function start({ state, ui, changed, base }) {
     return demo.nodes.find((n) => !n.protected && status(n.name) === 'running' && state.members.get(n.name)?.s === 'ALIVE')?.name;
   }
 
-  function goTo(step) {
-    at = step;
-    sessionStorage.setItem(tourItem, at);
-    changed();
+  function advance(change) {
+    progress = { ...progress, ...change };
+    sessionStorage.setItem(tourItem, JSON.stringify(progress));
+  }
+
+  /** Passes the steps that are done. It waits for pending commands, whose effect is shown before it is real. */
+  function followTour() {
+    while (progress.at < TOUR.length && demo.nodes.length && !pending) {
+      const outcome = TOUR[progress.at].outcome(state, demo);
+      if (!outcome) return;
+      advance({ at: progress.at + 1, outcome });
+    }
+  }
+
+  function tourEnd() {
+    return html`<div class="line"><h2 id="tour-head">That was the tour</h2><p class="soft">Every incident can be replayed below.</p>
+      <button type="button" id="tour-close" @click=${() => { advance({ closed: true }); changed(); }}>Close</button></div>`;
+  }
+
+  function tourStep({ title, shows, label, command, effect, how }) {
+    const name = example();
+    // Disable the button while the step is under way, or a double click would hit two members.
+    const underWay = effect ? demo.nodes.some((n) => status(n.name) === effect && isMember(n.name)) : (command === 'cut') === Boolean(demo.cut);
+    // A step that needs a member offers to add one if none is left.
+    const [action, words] = !effect ? [command, label] : name ? [command, `${label} ${name}`] : ['add', 'Add a member'];
+    const possible = !underWay && !pending && demo.nodes.length > 0;
+    return html`<div class="line"><p><b id="tour-head">${progress.at + 1}/${TOUR.length} ${title}</b><br><span class="soft">${shows}</span></p>
+      <button type="button" id="tour-do" data-tour=${action} aria-disabled=${possible ? 'false' : 'true'}
+        @click=${() => { if (possible) commands[action](name); }}>${underWay ? 'Watch…' : demo.nodes.length ? words : label}</button></div>
+      <details class="soft"><summary>How it works</summary>${how}</details>`;
   }
 
   function tour() {
-    while (at < TOUR.length && TOUR[at][5](state, seen)) goTo(at + 1);
-    const end = html`<div class="line"><h2 id="tour-head">That was the tour</h2><p class="soft">Every incident can be replayed below.</p>
-      <button type="button" id="tour-close" @click=${() => goTo(Infinity)}>Close</button></div>`;
-    if (at >= TOUR.length) return end;
-    const [what, shows, label, command, why] = TOUR[at];
-    const name = example();
-    const effect = { kill: 'killed', pause: 'paused', slow: 'slow' }[command];
-    // Disable the button while the step is under way, or a double click would hit two members.
-    const underWay = effect ? demo.nodes.some((n) => status(n.name) === effect && isMember(n.name)) : (command === 'cut') === Boolean(demo.cut);
-    const possible = !underWay && (!effect || name);
-    return html`<div class="line"><p><b id="tour-head">${at + 1}/${TOUR.length} ${what}</b><br><span class="soft">${shows}</span></p>
-      <button type="button" id="tour-do" data-tour=${command} aria-disabled=${possible ? 'false' : 'true'}
-        @click=${() => { if (possible) commands[command](name); }}>${underWay ? 'Watch…' : effect && name ? `${label} ${name}` : label}</button></div>
-      <details class="soft"><summary>How it works</summary>${why}</details>`;
+    return html`<p id="tour-outcome" role="status">${progress.outcome || nothing}</p>${progress.at < TOUR.length ? tourStep(TOUR[progress.at]) : tourEnd()}`;
   }
 
   /** Renders the cards for the scheduled job and the cached price. */
@@ -266,14 +330,14 @@ export function start({ state, ui, changed, base }) {
     return `${euros(price.cents)}${state.work.holders.includes(name) ? ' · has the job' : ''}`;
   };
   ui.cut = () => demo.cut;
+  ui.dismissal = () => ({ base, headers: HEADERS });
   ui.actors.push(actions);
   ui.extras.push(() => {
-    if (demo.cut && (state.groups?.length ?? 1) > 1) seen.cut = true;
-    if (state.members.get(seen.slowed)?.h >= 1) seen.doubted = true;
+    followTour();
     render([toolbar(), messages()], document.getElementById('controls'));
     render(state.work ? work() : nothing, workPlace);
     const place = document.getElementById('tour');
-    place.hidden = at === Infinity;
+    place.hidden = progress.closed;
     render(place.hidden ? nothing : tour(), place);
   });
   for (const type of ['pointerdown', 'focusin']) {

@@ -5,7 +5,9 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.memberlist.Node;
 import io.memberlist.sample.Sample;
+import io.memberlist.spring.internal.ui.ClusterViews;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,7 +19,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +57,11 @@ class AnyOrderTest {
       return Object.fromEntries([...document.querySelectorAll('#demo-price tbody tr')].map((e) => [e.dataset.name, e.querySelector('.price').textContent]));\
       """;
 
+  private static final String OWNER_IN_PICTURE =
+      "return [...document.querySelectorAll('.shard')].find((e) => e.textContent.trim() === arguments[0])?.dataset.owner";
+  private static final String KEY = "tenant-17";
+  private static final Pattern LOOKUP = Pattern.compile("belongs to (\\S+), in shard (\\d+)");
+
   private Sample sample;
   private int cents = 420;
 
@@ -83,10 +92,104 @@ class AnyOrderTest {
       click(browser, clicks.get(i));
       settle(browser, "seed " + seed + ", after " + clicks);
     }
+    assertEveryViewAgrees(browser, "seed " + seed + ", after " + clicks);
     if (demo().hasNonNull("cut")) {
       click(browser, "heal");
       settle(browser, "seed " + seed + ", after " + clicks + " and healing");
+      assertEveryViewAgrees(browser, "seed " + seed + ", after " + clicks + " and healing");
     }
+  }
+
+  @Test
+  void beyondACutThePageShowsWhatThatSideKnows(Browser browser) {
+    click(browser, "cut");
+    settle(browser, "after a cut");
+    assertEveryViewAgrees(browser, "after a cut");
+
+    browser.command("look", "demo-3");
+    browser.await(() -> browser.row("demo-3").contains("this node"));
+
+    assertThat(browser.all(".node.alive"))
+        .map(node -> node.getDomAttribute("data-name"))
+        .containsExactlyInAnyOrder("demo-3", "demo-4");
+    assertThat(browser.text("#figure-health")).doesNotContain("problem");
+    browser.script("scrollTo(0, 0)");
+    browser.save("beyond");
+  }
+
+  @Test
+  void aNewMemberIsOneChangeAndARestartedOneKnowsItsKillAndItsReturn(Browser browser) {
+    browser.command("add");
+    browser.await(() -> browser.content("#figure-change").contains("everyone knew: demo-5 joined"));
+    assertThat(json("/state").path("spreads").findValuesAsString("what"))
+        .doesNotHaveDuplicates()
+        .doesNotContain("sample-1 joined");
+
+    click(browser, "kill demo-2");
+    settle(browser, "after a kill");
+    click(browser, "start demo-2");
+    settle(browser, "after a restart");
+    lookFrom(browser, "demo-2");
+
+    assertThat(browser.content("#incident"))
+        .contains("demo-2: back after")
+        .doesNotContain("notice", "missing");
+    assertThat(browser.content(".steps"))
+        .containsSubsequence("You killed demo-2", "You restarted demo-2", "demo-2 is back");
+  }
+
+  /** Looks from each living member, and ends with the view of the one that serves the page. */
+  private void assertEveryViewAgrees(Browser browser, String history) {
+    browser.script("document.getElementById('owner-key').value = arguments[0]", KEY);
+    browser.click("#owner button");
+    for (var member : nodes("running")) {
+      lookFrom(browser, member);
+      eventually(history + ", seen from " + member, () -> assertViewAgrees(browser, member));
+    }
+    lookFrom(browser, "sample-1");
+    browser.assertQuiet();
+  }
+
+  private void assertViewAgrees(Browser browser, String member) {
+    var node =
+        sample.bean(ClusterViews.class).views().stream()
+            .filter(view -> view.name().equals(member))
+            .findFirst()
+            .orElseThrow()
+            .memberlist();
+    var states = new TreeMap<String, String>();
+    Stream.concat(node.missing().stream(), node.allNodes().stream())
+        .forEach(each -> states.put(each.name(), each.state().name()));
+    var side = sideOf(member);
+    assertThat(node.members()).map(Node::name).containsExactlyInAnyOrderElementsOf(side);
+    assertThat(browser.script(PICTURE)).as("picture").isEqualTo(states);
+    assertThat(browser.script(TABLE)).as("table").isEqualTo(states);
+    assertThat(browser.all(".node.problem")).isEmpty();
+
+    var lookup = LOOKUP.matcher(browser.text("#owner"));
+    assertThat(lookup.find()).as("a lookup is shown").isTrue();
+    var owner = lookup.group(1);
+    assertThat(side).contains(owner);
+    assertThat(browser.script(OWNER_IN_PICTURE, lookup.group(2))).isEqualTo(owner);
+    assertThat(browser.row(owner)).containsPattern("orders: (\\d+, )*" + lookup.group(2) + "\\b");
+    if (side.contains("sample-1")) {
+      assertThat(json("/actuator/memberlist/owners/" + KEY).at("/shards/0/owner").asString())
+          .isEqualTo(owner);
+      assertThat(json("/actuator/memberlist/members?state=alive").findValuesAsString("name"))
+          .containsExactlyInAnyOrderElementsOf(side);
+    }
+  }
+
+  /** Returns the running members that a member can reach. */
+  private Set<String> sideOf(String member) {
+    var side = nodes("running");
+    for (var group : demo().path("cut")) {
+      var names = group.valueStream().map(JsonNode::asString).toList();
+      if (!names.contains(member)) {
+        side.removeAll(names);
+      }
+    }
+    return side;
   }
 
   /** Each kind of click is equally likely, however many members there are. */
@@ -140,12 +243,16 @@ class AnyOrderTest {
   }
 
   private void settle(Browser browser, String history) {
+    eventually(history, () -> assertAgreement(browser));
+    browser.assertQuiet();
+  }
+
+  private static void eventually(String history, ThrowingRunnable assertion) {
     await(history)
         .atMost(Duration.ofSeconds(90))
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(300))
-        .untilAsserted(() -> assertAgreement(browser));
-    browser.assertQuiet();
+        .untilAsserted(assertion);
   }
 
   private void assertAgreement(Browser browser) {
@@ -206,8 +313,7 @@ class AnyOrderTest {
         .containsOnlyOnce("Both sides run the job")
         .containsOnlyOnce("raised the price")
         .doesNotContain("runs the job now");
-    assertThat(browser.text("#dismiss"))
-        .contains("DELETE /actuator/memberlist/members?name=demo-", "access=unrestricted");
+    assertThat(browser.all("#dismiss button")).hasSize(3);
 
     new Actions(browser.driver())
         .click(browser.all("[data-command=heal]").get(0))
@@ -219,7 +325,11 @@ class AnyOrderTest {
   }
 
   private static void lookFrom(Browser browser, String member) {
-    browser.command("look", member);
+    // The menu would do, but a member that has started beyond a cut is not in the picture.
+    browser.await(() -> browser.content("#seen-from").contains(member));
+    browser.script(
+        "const s = document.getElementById('seen-from'); s.value = arguments[0]; s.dispatchEvent(new Event('change'))",
+        member);
     browser.await(() -> browser.row(member).contains("this node"));
   }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.deque.html.axecore.args.AxeRunOptions;
 import com.deque.html.axecore.selenium.AxeBuilder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -300,6 +302,26 @@ final class Browser implements AutoCloseable {
     assertThat(script("return document.documentElement.scrollWidth"))
         .as(() -> "width of what is shown; beyond the edge: " + script(BEYOND))
         .isEqualTo(script("return document.documentElement.clientWidth"));
+  }
+
+  /** The element is wholly on the screen. */
+  void assertInView(String css) {
+    var inView =
+        "const box = document.querySelector(arguments[0]).getBoundingClientRect();"
+            + "return box.height > 1 && box.top >= -1 && box.bottom <= innerHeight + 1";
+    assertThat(script(inView, css)).as(css + " is in view").isEqualTo(true);
+  }
+
+  /** With {@code -Dscreenshots=true}, saves the screen in {@code target}. */
+  void save(String scene) {
+    if (Boolean.getBoolean("screenshots")) {
+      try {
+        Files.write(
+            Path.of("target", scene + "-" + script("return innerWidth") + ".png"), screenshot());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
   }
 
   /** By axe-core, which is twice as fast if it need not look into frames. */

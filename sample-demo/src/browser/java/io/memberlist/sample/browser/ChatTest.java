@@ -61,9 +61,9 @@ class ChatTest {
       browser.await(() -> deaf.memberlist().numMembers() == 2);
 
       open(browser, first, "first");
-      assertThat(browser.text("#status")).contains("it reaches no other instance");
+      assertThat(browser.text("#status")).endsWith("memberlist.websocket.enabled is off on deaf.");
       open(browser, deaf, "deaf");
-      assertThat(browser.text("#status")).contains("it reaches no other instance");
+      assertThat(browser.text("#status")).endsWith("memberlist.websocket.enabled is off on it.");
     }
   }
 

@@ -62,6 +62,10 @@ class MessagesTest {
     var change = "{\"key\":\"" + OTHER_KEY + "\"}";
     browser.await(() -> sample.command("POST", "/demo/keys", change).statusCode() == 204);
     browser.await(() -> !browser.text("#controls").contains(SECRET));
+
+    browser.click("[data-command=old-key]");
+    browser.await(() -> browser.text("#notes").contains("change the key here first"));
+    assertThat(sample.memberlist().keyring().orElseThrow().size()).isGreaterThan(1);
   }
 
   @Test

@@ -86,6 +86,8 @@ class PureModulesTest {
           status: 'LEFT' | This node has left the cluster
           only: 1, join: { joined: false, seeds: ['x:1'], failures: { 'x:1': 'refused' } } | Alone so far – no seed has answered
           only: 1 | Alone – nobody has joined yet
+          only: 1, join: { joined: false, refused: true, seeds: ['x:1'], failures: {} } | Alone so far – a seed has answered, but the join failed
+          only: 1, groups: [['a'], ['b']] | Two groups do not see each other
           only: 2, members: { a: { s: 'LEFT' } } | Alone – all other members have gone
           only: 1, stories: [{ members: { b: 'DISMISSED' }, steps: [] }] | Alone – all other members have gone
           groups: [['a', 'b', 'c'], ['d', 'e', 'f']], members: { d: { s: 'SUSPECT' } } | Two groups do not see each other
@@ -106,6 +108,62 @@ class PureModulesTest {
     var body = STATE.formatted(state) + "return m.verdict(state, now).text;";
     assertThat(String.valueOf(ask("words.js", body)).replaceAll("\\d\\d:\\d\\d", "TIME"))
         .isEqualTo(sentence);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          only: 2, members: { b: { s: 'DEAD', c: now } } | Next: is the process running
+          only: 3, members: { b: { s: 'DEAD', c: now - 60_000 }, c: { s: 'DEAD', c: now } } | Next: is the process running
+          only: 3, members: { b: { s: 'DEAD', c: now }, c: { s: 'DEAD', c: now } } | They went missing together
+          members: { b: { s: 'DEAD', c: now, accordingTo: 'c' } } | c saw it fail.
+          """)
+  void theNetworkIsBlamedOnlyForMembersThatWentTogether(String state, String reason) {
+    assertThat(ask("words.js", STATE.formatted(state) + "return m.verdict(state, now).reason;"))
+        .asString()
+        .startsWith(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"development,", "1.0.0,", "1.1.0,Versions differ."})
+  void aVersionThatIsUnknownDiffersFromNone(String library, String remark) {
+    var overview =
+        """
+        overview: { problems: [], settings: [], instances: [{ answer: 'ANSWERED', library: '1.0.0', version: '7' }, { answer: 'ANSWERED', library: '%s' }] }\
+        """;
+    var body =
+        STATE.formatted(overview.formatted(library)) + "return m.verdict(state, now).reason;";
+
+    assertThat(ask("words.js", body))
+        .isEqualTo("Every member answers." + (remark == null ? "" : " " + remark));
+  }
+
+  @Test
+  void aCutIsOneEvenIfNoMemberIsLostToIt() {
+    var body =
+        """
+        const story = { cut: true, members: {}, steps: [{ t: 0 }] };
+        return [story, { ...story, healed: 12_000 }].map((each) => m.incident(each, 60_000).replace(/.*\\d\\d:\\d\\d /, ''));\
+        """;
+
+    assertThat(ask("words.js", body)).isEqualTo(List.of("network: cut", "network: cut for 12 s"));
+  }
+
+  @Test
+  void theLatestIncidentIsShownAlthoughAnEarlierOneIsOpen() {
+    var body =
+        """
+        const kill = { id: 'kill', open: true, steps: [{ k: 'control', t: 1 }, { k: 'everybody-knows', t: 9 }] };
+        const pause = { id: 'pause', steps: [{ k: 'control', t: 2 }, { k: 'refuted', t: 3 }] };
+        const leave = { id: 'leave', steps: [{ k: 'left', t: 4 }] };
+        const restarted = { ...kill, steps: [...kill.steps, { k: 'control', t: 10 }] };
+        return [[pause, kill], [leave, kill], [leave, pause], [pause, restarted]].map((stories) => m.latestIncident(stories).id);\
+        """;
+
+    assertThat(ask("words.js", body)).isEqualTo(List.of("pause", "kill", "leave", "kill"));
   }
 
   @Test

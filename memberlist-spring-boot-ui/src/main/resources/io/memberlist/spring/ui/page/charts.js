@@ -1,6 +1,6 @@
 /** Draws the charts with uPlot, which sets styles only through the CSSOM, as the content security policy requires. */
 import { html, nothing, render, svg } from './lib/lit-html/lit-html.js';
-import { change, clock } from './words.js';
+import { change, clock, plural } from './words.js';
 
 const MARK_MS = 1000;
 
@@ -19,7 +19,7 @@ const DEFINITIONS = [
     data: (s) => [s.rates.map((r) => r.t / 1000), s.rates.map((r) => r.ping), s.rates.map((r) => r.gossip), s.rates.map((r) => r.sync), s.rates.map((r) => r.user)],
     words: (s) => {
       const r = s.rates.at(-1);
-      return r ? `in the last second: ${r.ping} pings, ${r.gossip} gossip, ${r.sync} member list syncs, ${r.user} app data` : 'no data yet';
+      return r ? `in the last second: ${plural(r.ping, 'ping')}, ${r.gossip} gossip, ${plural(r.sync, 'member list sync')}, ${r.user} app data` : 'no data yet';
     },
   },
   {

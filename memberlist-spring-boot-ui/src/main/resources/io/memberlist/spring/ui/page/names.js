@@ -47,3 +47,10 @@ export function fitted(name, most) {
   const end = Math.floor((most - 1) / 2);
   return `${c.slice(0, most - 1 - end).join('')}…${c.slice(c.length - end).join('')}`;
 }
+
+/** Shortens a sentence to `most` characters, after a whole word if there is one. */
+export function clipped(text, most) {
+  if (text.length <= most) return text;
+  const end = text.lastIndexOf(' ', most - 2);
+  return end > 0 ? `${text.slice(0, end).replace(/[,:;]$/, '')} …` : fitted(text, most);
+}

@@ -13,6 +13,8 @@ export const TONES = ['dead', 'suspect', 'info', 'alive'];
 
 const LATELY_MS = 60_000;
 const TOGETHER_MS = 1000;
+/** Members that are lost to one cause are all missing within this time. */
+const ONE_CAUSE_MS = 10_000;
 const NOTICE_MS = 15_000;
 const NAMED = 3;
 const DAY_MS = 86_400_000;
@@ -114,27 +116,31 @@ function gone(missing, here, state, now) {
   const names = missing.map((m) => m.n);
   const text = `${here} of ${here + missing.length} here. ${missingSince(missing, now)}`;
   const by = accusers(state, first.n).filter((name) => name !== first.n);
+  const reached = `can ${first.a} be reached from here, by UDP and TCP?`;
+  const atOnce = missing.length > 1 && missing.at(-1).c - first.c < ONE_CAUSE_MS;
+  const it = missing.length > 1 ? first.n : 'it';
   let reason;
-  if (here === 1) {
-    reason = 'All others are missing, so look here first: does this host still have a network?';
-  } else if (missing.length > 1 && missing.length >= (here + missing.length) * 0.3) {
-    reason = `This many at once usually means a network problem. Next: can ${first.a} be reached from here, by UDP and TCP?`;
+  if (atOnce && missing.length >= (here + missing.length) * 0.3) {
+    reason = `They went missing together: they have all stopped, or the network to them is down. Next: ${reached}`;
   } else {
-    const says = by.length ? `${list(by)} could not reach ${missing.length > 1 ? first.n : 'it'}. ` : '';
-    reason = `${says}Next: is the process running, and can ${first.a} be reached from here, by UDP and TCP?`;
+    const says = first.accordingTo ? `${first.accordingTo} saw ${it} fail. ` : by.length ? `${list(by)} could not reach ${it}. ` : '';
+    reason = `${says}Next: is the process running, and ${reached}`;
   }
   return { tone: 'dead', text, reason, key: `missing ${names.join(' ')}`, about: names };
 }
 
 function apart(state, now) {
   const [one, ...others] = state.groups;
-  const started = state.stories?.find((s) => s.open)?.steps.find((s) => s.k === 'failed')?.t;
+  const started = state.stories?.find((s) => s.cut)?.steps[0].t;
+  const side = state.groups.find((group) => group.includes(state.view)) ?? one;
+  const missed = state.groups.flat().some((name) => !side.includes(name) && state.everyone.has(name));
+  const belief = missed ? 'Each side reports the other as missing' : 'This side knows nothing of the other';
   return {
     tone: 'dead',
     text: `${others.length === 1 ? 'Two' : state.groups.length} groups do not see each other${started ? ` since ${since(started, now)} (${age(now - started)})` : ''}`,
-    reason: `${list(one)} | ${others.map(list).join(' | ')}. Each side reports the other as missing. They reconnect once the network is back.`,
+    reason: `${list(one)} | ${others.map(list).join(' | ')}. ${belief}. They reconnect once the network is back.`,
     key: `groups ${state.groups.length}`,
-    about: state.groups.flat(),
+    about: [...state.groups.flat(), ...[...state.everyone.values()].filter((m) => m.s === 'DEAD').map((m) => m.n)],
   };
 }
 
@@ -161,7 +167,7 @@ function alone(state, now) {
     const next = join.nextAttempt ? ` Next attempt in ${seconds(Math.max(0, join.nextAttempt - now))}.` : '';
     return {
       tone: 'suspect',
-      text: 'Alone so far – no seed has answered',
+      text: `Alone so far – ${join.refused ? 'a seed has answered, but the join failed' : 'no seed has answered'}`,
       reason: `${reasons.join('; ') || `trying ${join.seeds.join(', ')}`}.${next}`,
       key: 'alone',
       about: [own?.n],
@@ -184,11 +190,11 @@ function membership(state, now) {
   if (state.status === 'LEFT') {
     return { tone: 'left', text: 'This node has left the cluster', reason: 'It still answers until it is shut down.', key: 'left' };
   }
-  if (here <= 1 && n.DEAD === 0) {
-    return alone(state, now);
-  }
   if ((state.groups?.length ?? 1) > 1) {
     return apart(state, now);
+  }
+  if (here <= 1 && n.DEAD === 0) {
+    return alone(state, now);
   }
   const suspects = members.filter((m) => m.s === 'SUSPECT');
   const missing = members.filter((m) => m.s === 'DEAD').sort((a, b) => a.c - b.c || natural(a.n, b.n));
@@ -249,10 +255,20 @@ function problemKinds(problems) {
   return [...parts, ...(others ? [plural(others, 'warning')] : [])].join(', ');
 }
 
+/** Says which replaced members hold up a change of keys. The node waits for every missing member, replaced or not. */
+function keysWait(state) {
+  const names = state.keys ? state.replaced.map((one) => one.name) : [];
+  if (!names.length) return '';
+  const [have, them] = names.length > 1 ? ['have', 'them'] : ['has', 'it'];
+  return `${list(names)} failed and ${have} been replaced; the key cannot be changed until you dismiss ${them}.`;
+}
+
 /** Returns notes that do not count as problems, such as differing versions or instances that cannot be queried. */
-function remarks(view) {
+function remarks(state) {
+  const view = state.overview;
   const unasked = view.instances.filter((one) => one.answer === 'TOO_OLD').length;
   return [
+    keysWait(state),
     differ(view.instances, 'version') || differ(view.instances, 'library') ? 'Versions differ.' : '',
     view.settings.length ? `${plural(view.settings.length, 'setting')} ${view.settings.length === 1 ? 'differs' : 'differ'}.` : '',
     unasked ? `${plural(unasked, 'instance')} cannot be asked.` : '',
@@ -276,8 +292,9 @@ export function verdict(state, now) {
   }
   const { problems } = view;
   if (problems.every((p) => ABSENCES.includes(p.code) && members.about?.includes(p.instance))) {
-    const more = members.tone === 'alive' && remarks(view);
-    return more ? { ...members, reason: `${members.reason} ${more}`, more: view.settings.length ? 'settings' : 'members' } : members;
+    const more = members.tone === 'alive' ? remarks(state) : keysWait(state);
+    const where = keysWait(state) ? 'dismiss' : view.settings.length ? 'settings' : 'members';
+    return more ? { ...members, reason: `${members.reason} ${more}`, more: where } : members;
   }
   const counted = `${plural(problems.length, 'problem')}: ${problemKinds(problems)}`;
   const tone = problemTone(problems);
@@ -286,24 +303,33 @@ export function verdict(state, now) {
     return { ...members, tone: tone === 'dead' ? tone : members.tone, reason: `${members.reason} In all, ${counted}.`, more };
   }
   const told = problems.slice(0, 2).map((p) => `${p.text.split('. ')[0].replace(/\.$/, '')}.`);
-  return { tone, text: counted, reason: [...told, remarks(view)].join(' '), key: counted, more };
+  return { tone, text: counted, reason: [...told, remarks(state)].join(' '), key: counted, more };
+}
+
+/** Classes that do not run from a jar have no version, and report this instead. */
+const NO_VERSION = 'development';
+
+/** Returns the instances that know their version of a kind. One that is unknown differs from none. */
+function knowing(instances, field) {
+  return instances.filter((one) => one[field] !== undefined && one[field] !== NO_VERSION);
 }
 
 function differ(instances, field) {
-  return new Set(instances.filter((one) => one.answer === 'ANSWERED').map((one) => one[field])).size > 1;
+  return new Set(knowing(instances, field).map((one) => one[field])).size > 1;
 }
 
 /** Returns a one-line summary of the instances' versions. */
 export function versions(instances) {
   const answered = instances.filter((one) => one.answer === 'ANSWERED');
-  const where = (field) => [...new Set(answered.map((one) => one[field]))]
-    .map((version) => `${version ?? 'unknown'} on ${list(answered.filter((one) => one[field] === version).map((one) => one.name))}`).join('; ');
+  const where = (field) => [...new Set(knowing(answered, field).map((one) => one[field]))]
+    .map((version) => `${version} on ${list(answered.filter((one) => one[field] === version).map((one) => one.name))}`).join('; ');
+  const unbuilt = answered.filter((one) => one.version === undefined).map((one) => one.name);
   const old = instances.filter((one) => one.answer === 'TOO_OLD').map((one) => one.name);
   return [
     differ(answered, 'version') ? `Application versions differ: ${where('version')}.` : '',
     differ(answered, 'library') ? `Memberlist versions differ: ${where('library')}.` : '',
     old.length ? `No overview comes from ${list(old)}.` : '',
-    answered.some((one) => one.version) ? '' : 'The application’s version needs Spring Boot’s build information.',
+    unbuilt.length ? `The application’s version needs Spring Boot’s build information${unbuilt.length < answered.length ? `, which is missing on ${list(unbuilt)}` : ''}.` : '',
   ].filter(Boolean).join(' ') || (answered.length > 1 ? 'All that answered run the same version.' : '');
 }
 
@@ -406,7 +432,7 @@ export function step(s, several = false) {
 }
 
 /** Summarises an incident in one line: its start, members and outcome. */
-export function incident(story, now, replaced = []) {
+export function incident(story, now, { replaced = [], view } = {}) {
   const names = Object.keys(story.members ?? {}).sort(natural);
   const fates = Object.entries(story.members ?? {}).map(([name, fate]) => (fate === 'MISSING' && replaced.some((one) => one.name === name) ? 'REPLACED' : fate));
   const first = story.steps[0]?.t ?? now;
@@ -414,6 +440,9 @@ export function incident(story, now, replaced = []) {
   const who = names.length > NAMED ? `${names.length} members` : list(names.length ? names : [story.n ?? 'network']);
   const count = (fate) => fates.filter((f) => f === fate).length;
   let end = now - last < NOTICE_MS ? 'not noticed yet' : 'passed unnoticed';
+  // A cut is one even if no member is lost to it, and a member does not watch itself.
+  if (story.cut) end = story.healed ? `cut for ${took(story.healed - first)}` : 'cut';
+  else if (view && story.n === view) end = 'paused';
   if (count('MISSING')) end = count('MISSING') === names.length ? 'missing' : `${count('MISSING')} missing`;
   else if (count('SUSPECT')) end = 'suspected';
   else if (count('REPLACED')) end = 'replaced';
@@ -421,6 +450,17 @@ export function incident(story, now, replaced = []) {
   else if (count('DISMISSED')) end = 'no longer expected';
   else if (count('BACK')) end = `back after ${seconds(last - first)}`;
   return `${since(first, now)} ${who}: ${end}`;
+}
+
+/**
+ * Returns the incident that is news: the last one to begin, to get a command, or to have a member return. While a
+ * member is missing, those who merely leave do not count, or a rolling restart would hide the failure.
+ */
+export function latestIncident(stories) {
+  const routine = (story) => story.steps[0].k === 'left';
+  const candidates = stories.some((story) => story.open) ? stories.filter((story) => story.open || !routine(story)) : stories;
+  const time = (story) => story.steps.findLast((s, i) => i === 0 || s.k === 'control' || s.k === 'returned').t;
+  return candidates.reduce((latest, story) => (time(story) > time(latest) ? story : latest), candidates[0]);
 }
 
 /** Plural wording for timeline entries about several members. */

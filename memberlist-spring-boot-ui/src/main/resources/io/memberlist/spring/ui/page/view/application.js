@@ -51,11 +51,11 @@ function settings(view, ui) {
   return card('settings', 'Settings that differ', `among the ${answered} instances that answered`, table('settings', ['Setting', 'Values'], rows, ui), false);
 }
 
-/** Asks for the owner of a key. The key travels in Base64, which keeps the URL of a long one within the server's limit. */
-async function ownerOf(key) {
+/** Asks a view for the owner of a key. Base64 keeps the URL of a long key within the server's limit. */
+async function ownerOf(key, view) {
   const base64 = btoa(String.fromCharCode(...new TextEncoder().encode(key))).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
   try {
-    const answer = await fetch(`owner?base64=${base64}`, { signal: AbortSignal.timeout(PATIENCE_MS) });
+    const answer = await fetch(`owner?${new URLSearchParams({ base64, view })}`, { signal: AbortSignal.timeout(PATIENCE_MS) });
     return answer.ok ? await answer.json() : { notice: `The lookup was refused with status ${answer.status}.` };
   } catch {
     return { notice: 'The application is not responding.' };
@@ -63,13 +63,14 @@ async function ownerOf(key) {
 }
 
 /** Shows the owner of a key, and keeps the answer up to date until another key is looked up. */
-async function lookUp(event, ui) {
+async function lookUp(event, state, ui) {
   event.preventDefault();
   const key = event.target.elements.key.value;
-  let shown = { notice: 'Asking…' };
+  let shown = {};
   ui.setOwner(shown);
   while (ui.owner === shown) {
-    const answer = document.hidden ? shown : await ownerOf(key);
+    const { view } = state;
+    const answer = document.hidden ? shown : { ...await ownerOf(key, view), view };
     if (ui.owner !== shown) return;
     shown = answer;
     ui.setOwner(shown);
@@ -77,8 +78,9 @@ async function lookUp(event, ui) {
   }
 }
 
-function found(answer) {
+function found(answer, view) {
   if (!answer) return nothing;
+  if (answer.view !== view) return html`<p>Asking…</p>`;
   if (answer.notice) return html`<p>${safe(answer.notice)}</p>`;
   const owner = (name) => html`<b>${safe(name ?? 'nobody')}</b>`;
   const belongs = (name) => html`“${safe(answer.key)}” belongs to ${owner(name)}`;
@@ -89,9 +91,9 @@ function found(answer) {
 }
 
 function owner(state, ui) {
-  return state.overview.ownership ? card('owner', 'Who owns a key?', '', html`<form @submit=${(e) => lookUp(e, ui)}>
+  return state.overview.ownership ? card('owner', 'Who owns a key?', '', html`<form @submit=${(e) => lookUp(e, state, ui)}>
       <label class="hidden" for="owner-key">Key</label><input id="owner-key" name="key" required maxlength="1000" placeholder="a key, such as a tenant’s ID">
-      <button>Look up</button></form><div role="status">${found(ui.owner)}</div>`, false) : nothing;
+      <button>Look up</button></form><div role="status">${found(ui.owner, state.view)}</div>`, false) : nothing;
 }
 
 function hint(item) {

@@ -7,7 +7,7 @@ import { shardLines } from './shards.js';
 const EVENTS = 10;
 
 function pair(term, value) {
-  return value === nothing ? nothing : html`<dt>${term}</dt><dd>${value}</dd>`;
+  return value === nothing || value === undefined ? nothing : html`<dt>${term}</dt><dd>${value}</dd>`;
 }
 
 function tags(m) {
@@ -63,6 +63,7 @@ export function detail(state, ui) {
   return html`<div @keydown=${ui.detailKey}><h3 class="detail-head" tabindex="-1" id="detail-head">${stateIcon(m.s)} ${safe(m.n)}
       <button type="button" @click=${ui.close}>Close</button></h3><dl class="detail">
     ${pair('state', html`${STATES[m.s]?.word ?? m.s} since ${clock(m.c)}, ${age(t - m.c)}`)}
+    ${pair('according to', m.accordingTo && safe(m.accordingTo))}
     ${pair('problems', problems.length ? problems.map((p) => html`<p>${safe(p.text)}</p>`) : nothing)}
     ${pair('application', one?.version ? safe(one.version) : nothing)}${pair('Memberlist', one?.library ? safe(one.library) : nothing)}
     ${pair('address', html`<span class="mono">${m.a}</span>`)}

@@ -24,10 +24,15 @@ function news(state) {
 }
 
 function failure(state) {
+  const missing = (name) => state.everyone.get(name)?.s === 'DEAD';
   const last = [...state.everyone.values()].filter((m) => m.s === 'DEAD').sort((a, b) => b.c - a.c)[0];
+  const failed = state.stories.filter((story) => story.open).flatMap((story) => story.steps)
+    .filter((s) => s.heard && missing(s.n)).sort((a, b) => b.t - a.t)[0];
   const d = state.detection;
-  if (d) return figure('figure-failure', 'Failure noticed in', seconds(d.took), `${d.node}, from when it ${d.kind === 'cut' ? 'was cut off' : 'stopped'} until the first member knew`);
-  if (last?.lastHeard) return figure('figure-failure', 'Failure noticed in', `≤ ${seconds(last.c - last.lastHeard)}`, `${last.n}, since its last answer`);
+  if (d && (missing(d.node) || !failed)) {
+    return figure('figure-failure', 'Failure noticed in', seconds(d.took), `${d.node}, from when it ${d.kind === 'cut' ? 'was cut off' : 'stopped'} until the first member knew`);
+  }
+  if (failed) return figure('figure-failure', 'Failure noticed in', `≤ ${seconds(failed.t - failed.heard)}`, `${failed.n}, since its last answer`);
   return figure('figure-failure', 'Failure noticed in', '–', last ? `this node cannot tell when ${last.n} stopped` : 'no member is missing');
 }
 
@@ -35,6 +40,9 @@ function health(state) {
   const score = state.healthScore ?? 0;
   const interval = state.hello?.config.probeInterval ?? 1000;
   const problems = problemsOf(state, state.view).length;
+  // A node that nobody answers doubts itself, but its score then says nothing about its speed.
+  const deserted = score > 0 && ![...state.everyone.values()].some((m) => m.s === 'ALIVE' && !m.self);
+  if (deserted) return figure('figure-health', 'This node is', 'alone', 'nobody answers its pings');
   if (score === 0 && problems) return figure('figure-health', 'This node has', plural(problems, 'problem'), 'its row in the table says more');
   return figure('figure-health', 'This node is', score === 0 ? 'fine' : score < 3 ? 'a little slow' : 'too slow',
     score === 0 ? `it pings somebody every ${seconds(interval)}` : `it pings somebody every ${seconds(interval * (score + 1))} instead of ${seconds(interval)}`);

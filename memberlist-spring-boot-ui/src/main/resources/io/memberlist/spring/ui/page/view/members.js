@@ -43,7 +43,7 @@ const COLUMNS = [
   { id: 'c', head: 'Since', label: 'since', kind: 'brief', by: ({ m }) => m.c, cell: ({ m }, state) => age(now(state) - m.c) },
   { id: 'rtt', head: 'Ping ms', network: true, label: 'ping ms', kind: 'number', by: ({ m }) => m.rtt ?? Infinity, cell: ({ m }) => m.rtt?.toFixed(2) ?? '–' },
   { id: 'h', head: 'Health', network: true, label: 'health', kind: 'number', by: ({ m }) => m.h ?? Infinity, cell: ({ m }) => healthy(m.h) },
-  { id: 'i', head: 'Incarnation', network: true, label: 'incarnation', kind: 'number', by: ({ m }) => m.i, cell: ({ m }) => m.i },
+  { id: 'i', head: 'Incarnation', network: true, label: 'incarnation', kind: 'number', by: ({ m }) => m.i ?? Infinity, cell: ({ m }) => m.i ?? '–' },
   {
     id: 'shards', head: 'Shards', kind: 'wide shards',
     by: ({ m }, state) => shardsOf(state, m.n).reduce((sum, owned) => sum + owned.count, 0), cell: ({ m }, state) => shardLines(state, m.n, SHARD_NUMBERS),
@@ -141,5 +141,5 @@ export function members(state, ui) {
       <thead role="rowgroup"><tr role="row">${shown.map((column) => head(ui, column))}</tr></thead>
       <tbody role="rowgroup">${repeat(rows.slice(0, ui.rows), (row) => row.n, (row) => line(row, shown, state, ui))}</tbody></table>
     ${rows.length > ui.rows ? html`<button type="button" class="more" @click=${ui.more}>show ${(rows.length - ui.rows).toLocaleString('en')} more</button>` : nothing}</div>
-    ${dismissal(state, ui)}${network ? nothing : remarks(state.overview, all.filter((row) => row.m.s === 'ALIVE' && !row.one).length)}${history(state)}`;
+    ${network ? nothing : remarks(state.overview, all.filter((row) => row.m.s === 'ALIVE' && !row.one).length)}${history(state)}${dismissal(state, ui)}`;
 }

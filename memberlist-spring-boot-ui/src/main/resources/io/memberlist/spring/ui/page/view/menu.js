@@ -5,7 +5,7 @@ export function menu(ui) {
   if (!ui.menu) return nothing;
   return html`<div id="menu" role="menu" aria-label=${ui.menu} @keydown=${keys(ui)}>
     ${ui.actions(ui.menu).map((a) => html`<button type="button" role="menuitem" tabindex="-1" data-command=${a.id}
-      aria-disabled=${a.why ? 'true' : 'false'} title=${a.why ?? nothing} @click=${() => ui.act(a)}>${a.label}</button>`)}</div>`;
+      aria-disabled=${a.why ? 'true' : 'false'} @click=${() => ui.act(a)}>${a.label}${a.why ? html`<span class="why">${a.why}</span>` : nothing}</button>`)}</div>`;
 }
 
 function keys(ui) {

@@ -2,7 +2,7 @@ import { html, nothing, svg } from '../lib/lit-html/lit-html.js';
 import { repeat } from '../lib/lit-html/directives/repeat.js';
 import { arc, labels, layout, MOST, seedPlaces } from '../geometry.js';
 import { glyph, icon } from '../icons.js';
-import { brief, distinct, fitted, natural } from '../names.js';
+import { brief, clipped, distinct, fitted, natural } from '../names.js';
 import { now } from '../stream.js';
 import { STATES, age, lastSecond, memberLabel, problemLabel, problemTone, problemsOf, seconds } from '../words.js';
 import { menu } from './menu.js';
@@ -138,13 +138,13 @@ function seeds(state, plan, t) {
   if (plan.drawn.length !== 1 || !join || join.joined || !join.seeds?.length) return nothing;
   const next = join.nextAttempt ? `next attempt in ${seconds(Math.max(0, join.nextAttempt - t))}` : 'trying';
   return svg`${seedPlaces(join.seeds.slice(0, SEEDS), plan).map(([name, at]) => seed(name, at, join.failures?.[name]))}
-    <text class="seed-next" x=${plan.width / 2} y=${plan.height / 2 + plan.radius + 38}>${next}</text>`;
+    <text class="seed-next" x=${plan.width / 2} y=${plan.height / 2 + plan.radius + 54}>${next}</text>`;
 }
 
 function seed(name, at, reason) {
   return svg`<g class="seed" role="img" transform="translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})" aria-label="seed ${name}: ${reason ?? 'no answer yet'}">
     <circle r="20" /><text y="36">${fitted(name, 24)}</text>
-    <text y="52" class="small">${fitted(reason ?? 'no answer yet', REASON_LENGTH)}</text></g>`;
+    <text y="52" class="small">${clipped(reason ?? 'no answer yet', REASON_LENGTH)}</text></g>`;
 }
 
 /** Returns the painting order. In a large cluster, labelled members come last so that their labels stay visible. */
@@ -182,6 +182,6 @@ export function picture(state, ui) {
     <div class="stage"><svg viewBox="0 0 ${plan.width} ${plan.height}" role="group" aria-label="Members of the cluster">
       ${mesh(plan)}${wall(plan)}${seeds(state, plan, t)}${tileLayer(shards)}
       ${repeat(inFront(plan, places), (m) => m.n, (m) => node(m, state, plan, ui, t, places.get(m.n)))}
-    </svg><canvas id="traffic" aria-hidden="true"></canvas>${menu(ui)}</div>
+    </svg><canvas id="traffic" aria-hidden="true"></canvas>${ui.narrow ? html`<p class="hint soft" aria-hidden="true">Tap a member</p>` : nothing}${menu(ui)}</div>
     ${ui.replay ? replayBar(ui) : [legend(state, ui, plan), shardLegend(state, ui, shards)]}`;
 }

@@ -2,22 +2,17 @@ import { html, nothing } from '../lib/lit-html/lit-html.js';
 import { repeat } from '../lib/lit-html/directives/repeat.js';
 import { icon, safe } from '../icons.js';
 import { now } from '../stream.js';
-import { KIND_NAMES, clock, entry, incident as inALine, kinds, step } from '../words.js';
+import { KIND_NAMES, clock, entry, incident as inALine, kinds, latestIncident, step } from '../words.js';
 
 /** A reader within this many pixels of the end follows new steps. */
 const SLACK = 40;
-
-/** Returns the selected incident, or else an ongoing one, or else the latest. */
-export function shownStory(state, ui) {
-  return state.stories.find((s) => s.id === ui.story) ?? state.stories.find((s) => s.open) ?? state.stories[0];
-}
 
 function several(story) {
   return Object.keys(story.members ?? {}).length > 1;
 }
 
-function asText(story, t) {
-  return [inALine(story, t), ...story.steps.map((s) => {
+function asText(story, t, state) {
+  return [inALine(story, t, state), ...story.steps.map((s) => {
     const [, sentence, reason] = step(s, several(story));
     return `${clock(s.t, true)} ${sentence}${reason ? ` (${reason})` : ''}`;
   })].join('\n');
@@ -37,25 +32,30 @@ function steps(story) {
  */
 export function followSteps() {
   const before = document.querySelector('.course');
-  const text = before?.textContent;
+  const [text, height] = [before?.textContent, before?.clientHeight];
   const following = before && before.scrollHeight - before.scrollTop - before.clientHeight < SLACK;
   return () => {
     const course = document.querySelector('.course');
-    if (course && (course !== before || (following && course.textContent !== text))) course.scrollTop = course.scrollHeight;
+    if (!course) return;
+    const moved = course.textContent !== text || course.clientHeight !== height;
+    if (course !== before || (following && moved)) course.scrollTop = course.scrollHeight;
   };
 }
 
 function incident(state, ui) {
-  const story = shownStory(state, ui);
+  const latest = latestIncident(state.stories);
+  const story = state.stories.find((s) => s.id === ui.story) ?? latest;
   if (!story) {
     return html`<p class="soft">When a member stops answering, you can follow how the others react here.</p>`;
   }
   const t = now(state);
+  const pick = (id) => ui.setStory(id === latest.id && !ui.replay ? null : id);
   return html`<div class="head"><label class="hidden" for="incident">Incident</label>
-      <select id="incident" @change=${(e) => ui.setStory(Number(e.target.value))}>
-        ${repeat(state.stories, (s) => s.id, (s) => html`<option value=${s.id} .selected=${s === story}>${inALine(s, t, state.replaced)}</option>`)}</select>
+      <select id="incident" @change=${(e) => pick(Number(e.target.value))}>
+        ${repeat(state.stories, (s) => s.id, (s) => html`<option value=${s.id} .selected=${s === story}>${inALine(s, t, state)}</option>`)}</select>
+    ${story === latest ? nothing : html`<button type="button" id="latest" @click=${() => pick(latest.id)}>Latest</button>`}
       <button type="button" id="replay-start" @click=${() => ui.startReplay(story)}>Replay</button>
-      <button type="button" @click=${() => ui.copy(asText(story, t))}>Copy</button></div>
+      <button type="button" @click=${() => ui.copy(asText(story, t, state))}>Copy</button></div>
     ${repeat([story], (s) => s.id, steps)}`;
 }
 
