@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>io.memberlist.research</module.name>
+    <infinispan-spring.version>16.3.1</infinispan-spring.version>
     <test.jvm>${simulation.jvm}</test.jvm>
     <!-- This module is built by default because the CLI needs it, but its tests run only with -Dfull. -->
     <maven.test.skip>true</maven.test.skip>
@@ -76,6 +77,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-tx</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
       <scope>test</scope>
@@ -95,6 +101,18 @@
       <groupId>org.jgroups</groupId>
       <artifactId>jgroups</artifactId>
       <version>${jgroups.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.infinispan</groupId>
+      <artifactId>infinispan-spring-embedded</artifactId>
+      <version>${infinispan-spring.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.infinispan</groupId>
+      <artifactId>infinispan-spring-common</artifactId>
+      <version>${infinispan-spring.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

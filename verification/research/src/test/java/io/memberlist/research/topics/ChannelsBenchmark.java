@@ -1,7 +1,9 @@
 package io.memberlist.research.topics;
 
+import static io.memberlist.research.topics.Contender.BEAN_EVENTS;
 import static io.memberlist.research.topics.Contender.CHANNEL;
 import static io.memberlist.research.topics.Contender.EVENTS;
+import static io.memberlist.research.topics.Contender.EVENTS_IN_TRANSACTIONS;
 import static io.memberlist.research.topics.Contender.HAZELCAST;
 import static io.memberlist.research.topics.Contender.HAZELCAST_EVENTS;
 import static io.memberlist.research.topics.Contender.JACKSON_ALONE;
@@ -12,6 +14,7 @@ import static io.memberlist.research.topics.Contender.NESTED_EVENTS;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.memberlist.research.peers.Benchmarks;
+import io.memberlist.research.topics.EvictionTrial.Load;
 import io.memberlist.research.topics.SimulatedTopic.Cost;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -105,7 +108,7 @@ class ChannelsBenchmark {
   private void jgroups() throws Exception {
     var results =
         Comparison.run(
-            List.of(JGROUPS_EVENTS, EVENTS),
+            List.of(JGROUPS_EVENTS, EVENTS, EVENTS_IN_TRANSACTIONS, BEAN_EVENTS),
             (contender, pass) -> trial(TopicTrial.class, contender, "3"));
     ratio(
         "Spring events a second, beside JGroups with JSON and a Spring listener",
@@ -115,6 +118,14 @@ class ChannelsBenchmark {
         "µs of CPU for each of those events",
         "3",
         results.cells("rateCpu", EVENTS, JGROUPS_EVENTS));
+    ratio(
+        "the same events as beans, a second",
+        "3",
+        results.cells("rate", BEAN_EVENTS, JGROUPS_EVENTS));
+    ratio(
+        "events a second, each in a transaction, beside ours without one",
+        "3",
+        results.cells("rate", EVENTS_IN_TRANSACTIONS, EVENTS));
   }
 
   /** Compares equal work among three members, with Hazelcast. */
@@ -222,7 +233,13 @@ class ChannelsBenchmark {
    */
   private static int warmUpRounds(Contender contender, String members) {
     return switch (contender) {
-      case EVENTS, NESTED_EVENTS, HAZELCAST, HAZELCAST_EVENTS, JGROUPS_EVENTS ->
+      case EVENTS,
+          NESTED_EVENTS,
+          EVENTS_IN_TRANSACTIONS,
+          BEAN_EVENTS,
+          HAZELCAST,
+          HAZELCAST_EVENTS,
+          JGROUPS_EVENTS ->
           Integer.parseInt(members) <= 3 ? 60 : 120;
       case CHANNEL, JGROUPS -> Integer.parseInt(members) <= 3 ? 30 : 60;
       case JACKSON_ALONE, LISTENERS_ALONE -> 12;
@@ -242,15 +259,21 @@ class ChannelsBenchmark {
   }
 
   private void evictions() throws Exception {
-    var result = TrialProcess.launch(EvictionTrial.class);
-    row(
-        "making 10,000 evictions on one of 3 instances that have just started takes",
-        result.get("evicting"),
-        "s");
-    row(
-        "from the first of those evictions until no instance has a stale entry takes",
-        result.get("stale"),
-        "s");
+    var warmUp = System.getProperty("channels.warmUp", "20");
+    var results =
+        Comparison.run(
+            List.of(SharedCache.values()),
+            (cache, _) -> TrialProcess.launch(EvictionTrial.class, cache.name(), SECONDS, warmUp));
+    for (var other : List.of(SharedCache.INFINISPAN_ASYNC, SharedCache.INFINISPAN_SYNC)) {
+      var mode = other == SharedCache.INFINISPAN_ASYNC ? "asynchronous" : "synchronous";
+      for (var load : Load.values()) {
+        var keys = load.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        ratio(
+            "evictions of %s a second, beside %s Infinispan".formatted(keys, mode),
+            "3",
+            results.cells(load.name(), SharedCache.MEMBERLIST, other));
+      }
+    }
   }
 
   private void loss() {

@@ -8,6 +8,7 @@ import io.memberlist.channel.Channel;
 import io.memberlist.research.peers.Benchmarks;
 import io.memberlist.research.peers.JGroupsStack;
 import io.memberlist.research.topics.SpringCluster.PriceChanged;
+import io.memberlist.research.topics.SpringCluster.Shape;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,11 @@ import org.jgroups.BytesMessage;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
 import org.jgroups.Receiver;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.function.ThrowingConsumer;
 
 /** What is compared. Each is kept on loopback, and otherwise has its defaults unless noted. */
 enum Contender {
@@ -25,7 +31,7 @@ enum Contender {
   EVENTS {
     @Override
     Topic start(int members, Subscribers subscribers) {
-      return SpringCluster.events(members, subscribers, false);
+      return SpringCluster.events(members, subscribers, Shape.RECORD);
     }
   },
 
@@ -33,7 +39,26 @@ enum Contender {
   NESTED_EVENTS {
     @Override
     Topic start(int members, Subscribers subscribers) {
-      return SpringCluster.events(members, subscribers, true);
+      return SpringCluster.events(members, subscribers, Shape.LIST);
+    }
+  },
+
+  /** {@link #EVENTS}, each in a transaction of its own, whose manager does no work. */
+  EVENTS_IN_TRANSACTIONS {
+    @Override
+    Topic start(int members, Subscribers subscribers) {
+      var topic = SpringCluster.events(members, subscribers, Shape.RECORD);
+      var transactions = new TransactionTemplate(new NoDatabase());
+      return number ->
+          transactions.executeWithoutResult(ThrowingConsumer.of(_ -> topic.publish(number)));
+    }
+  },
+
+  /** {@link #EVENTS} as beans, which the publisher reads back. */
+  BEAN_EVENTS {
+    @Override
+    Topic start(int members, Subscribers subscribers) {
+      return SpringCluster.events(members, subscribers, Shape.BEAN);
     }
   },
 
@@ -176,14 +201,18 @@ enum Contender {
     return config;
   }
 
+  static JChannel jgroups(int member) throws Exception {
+    // The default queue overflows, and repairing what it drops takes nearly all the time.
+    System.setProperty("jgroups.bundler.capacity", "131072");
+    return JGroupsStack.onLoopback(FIRST_PORT + member, FIRST_PORT);
+  }
+
   /** Returns what sends from the first member to the others, each of which gets a receiver. */
   private static Topic.Sender startJGroups(int members, Supplier<Topic.Receiver> receivers)
       throws Exception {
-    // The default queue overflows, and repairing what it drops takes nearly all the time.
-    System.setProperty("jgroups.bundler.capacity", "131072");
     var channels = new ArrayList<JChannel>();
     for (int i = 0; i < members; i++) {
-      var channel = JGroupsStack.onLoopback(FIRST_PORT + i, FIRST_PORT);
+      var channel = jgroups(i);
       if (i > 0) {
         channel.setReceiver(receiver(receivers.get()));
       }
@@ -194,6 +223,23 @@ enum Contender {
     var channel = channels.get(0);
     return bytes ->
         channel.send(new BytesMessage(null, bytes).setFlag(Message.TransientFlag.DONT_LOOPBACK));
+  }
+
+  @SuppressWarnings("serial")
+  private static final class NoDatabase extends AbstractPlatformTransactionManager {
+    @Override
+    protected Object doGetTransaction() {
+      return this;
+    }
+
+    @Override
+    protected void doBegin(Object transaction, TransactionDefinition definition) {}
+
+    @Override
+    protected void doCommit(DefaultTransactionStatus status) {}
+
+    @Override
+    protected void doRollback(DefaultTransactionStatus status) {}
   }
 
   private static Receiver receiver(Topic.Receiver receiver) {

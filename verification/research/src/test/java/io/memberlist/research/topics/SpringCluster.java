@@ -31,6 +31,19 @@ final class SpringCluster {
   @ClusterEvent("prices-changed")
   public record PricesChanged(long number, List<String> texts) {}
 
+  /** Has the same fields as a mutable bean. */
+  @ClusterEvent("price-set")
+  public static class PriceSet {
+    public long number;
+    public String text;
+  }
+
+  enum Shape {
+    RECORD,
+    LIST,
+    BEAN
+  }
+
   @EnableAutoConfiguration
   static class Listening {
     private volatile Subscribers subscribers;
@@ -53,6 +66,11 @@ final class SpringCluster {
       receive(event.number(), event.texts().size() == 1 ? event.texts().get(0) : "");
     }
 
+    @EventListener
+    void changed(PriceSet event) {
+      receive(event.number, event.text);
+    }
+
     @SuppressWarnings("ReferenceEquality") // Only identity tells a copy from the publisher's text.
     private void receive(long number, String text) {
       var sent = text.length() > TEXT.length() ? LARGE_TEXT : TEXT;
@@ -68,7 +86,7 @@ final class SpringCluster {
 
   private SpringCluster() {}
 
-  static Topic events(int members, Subscribers subscribers, boolean nested) {
+  static Topic events(int members, Subscribers subscribers, Shape shape) {
     var instances = start(Listening.class, members);
     for (int i = 0; i < members; i++) {
       instances.get(i).getBean(Listening.class).subscribe(subscribers, i > 0);
@@ -79,9 +97,17 @@ final class SpringCluster {
       throw new IllegalStateException("the events would be written as " + codec + ", not as JSON");
     }
     var publisher = instances.get(0).getBean(ClusterEventPublisher.class);
-    return nested
-        ? number -> publisher.publish(new PricesChanged(number, List.of(TEXT)))
-        : topic(publisher::publish);
+    return switch (shape) {
+      case RECORD -> topic(publisher::publish);
+      case LIST -> number -> publisher.publish(new PricesChanged(number, List.of(TEXT)));
+      case BEAN ->
+          number -> {
+            var event = new PriceSet();
+            event.number = number;
+            event.text = TEXT;
+            publisher.publish(event);
+          };
+    };
   }
 
   /** Returns a topic that passes its events to the publisher. */
