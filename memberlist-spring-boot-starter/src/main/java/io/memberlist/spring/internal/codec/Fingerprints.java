@@ -8,8 +8,10 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ObjectUtils;
 
 /**
  * Hashes what an element shows, without the application's {@code hashCode}, and without touching
@@ -25,11 +27,18 @@ final class Fingerprints {
   /** Each bean is hashed once, since elements may share it, and beans may form cycles. */
   private final IdentityHashMap<Object, Map<String, Long>> beans = new IdentityHashMap<>();
 
+  /** The properties that a filter may leave out, but that some copy has. Others stay untouched. */
+  private final Set<Slot> arriving = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  private boolean inCopy;
+
   Fingerprints(JsonView view) {
     this.view = view;
   }
 
-  Map<String, Long> of(@Nullable Object element, Slot at) {
+  /** The copies of a set must be hashed before its elements. */
+  Map<String, Long> of(@Nullable Object element, Slot at, boolean isCopy) {
+    inCopy = isCopy;
     var hashes = new HashMap<String, Long>();
     add(element, at, ELEMENT, 0, hashes);
     return hashes;
@@ -90,10 +99,14 @@ final class Fingerprints {
       var part = slot.sources() == null ? slot.ofCopy(value) : null;
       if (SimpleValues.include(part) || !view.mayLeaveOut(part, slot)) {
         addProperty(part, slot, name, hashes);
-      } else if (view.dataOf(view.show(value)) instanceof Map<?, ?> json
-          && json.get(name) != null) {
-        boolean byJson = slot.mask() == Mask.SERIALIZER;
-        addProperty(byJson ? json.get(name) : part, byJson ? Slot.ROOT : slot, name, hashes);
+      } else if (slot.mask() == Mask.SERIALIZER) {
+        var json = view.dataOf(view.show(value)) instanceof Map<?, ?> all ? all.get(name) : null;
+        addProperty(json, Slot.ROOT, name, hashes);
+      } else {
+        if (inCopy && !ObjectUtils.isEmpty(part)) {
+          arriving.add(slot);
+        }
+        addProperty(arriving.contains(slot) ? part : null, slot, name, hashes);
       }
     }
     beans.put(value, hashes);

@@ -187,6 +187,33 @@ class LargeSetsTest {
         size -> new Accounts(setOf(size, i -> new Account("a" + i, "p" + i, List.of("c" + i)))));
   }
 
+  @JsonIdentityInfo(generator = ObjectIdGenerators.IntSequenceGenerator.class)
+  public static class Folder {
+    public int number;
+    public Folder parent;
+    public HashSet<Folder> children;
+  }
+
+  @Test
+  void soDoChildrenThatReferToTheirParentIfTheMapperHasFilters() {
+    var mapper = JsonMapper.builder().filterProvider(new SimpleFilterProvider()).build();
+    assertLinear(
+        Application.withMappers(mapper),
+        size -> {
+          var root = new Folder();
+          root.children =
+              setOf(
+                  size,
+                  i -> {
+                    var child = new Folder();
+                    child.number = i;
+                    child.parent = root;
+                    return child;
+                  });
+          return root;
+        });
+  }
+
   private static void assertLinear(Application application, IntFunction<Object> shape) {
     var small = shape.apply(150);
     var writer = application.writer(small.getClass());

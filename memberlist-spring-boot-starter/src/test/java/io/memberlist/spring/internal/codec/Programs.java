@@ -126,7 +126,28 @@ final class Programs {
   record Parsed(
       @JsonSerialize(using = Stars.class) @JsonDeserialize(using = Trim.class) String phoneNumber,
       @JsonSerialize(using = Millis.class) @JsonDeserialize(using = FromMillis.class) Instant at,
-      @JsonSerialize(using = Nothing.class) String password) {}
+      @JsonSerialize(using = Nothing.class) @JsonDeserialize(using = Trim.class) String password,
+      @JsonSerialize(using = Nothing.class) Stage stage) {}
+
+  public static class OnlyPublic extends StdConverter<List<String>, List<String>> {
+    @Override
+    public List<String> convert(List<String> all) {
+      return all.stream().filter(each -> !each.startsWith(Values.SECRET)).toList();
+    }
+  }
+
+  record Filtered(
+      @JsonSerialize(converter = OnlyPublic.class) List<String> tags,
+      @JsonSerialize(contentUsing = Nothing.class) Map<String, String> codes) {}
+
+  /** Stars all texts, and shows null for the secret ones. */
+  static SimpleModule hidingTexts() {
+    return new SimpleModule()
+        .addSerializer(
+            String.class,
+            Serializers.<String>asText(
+                text -> text.isEmpty() || text.startsWith(Values.SECRET) ? null : "****"));
+  }
 
   record Blanked(
       String userName,
