@@ -192,7 +192,6 @@ public final class CacheEvictions
       users.check(beanName, bean);
     }
     outlet.repeats().watch(bean);
-    TransactionManagers.watchBlocking(bean);
     TransactionManagers.watchNesting(bean);
     return cacheBeans.initialized(bean, beanName);
   }

@@ -52,7 +52,7 @@ public final class HeldEvictions {
       return;
     }
     var innermost = BlockingTransactions.current();
-    var sender = new Sender(others, EnclosingScopes.around(innermost));
+    var sender = new Sender(others, BlockingTransactions.around(innermost));
     if (innermost == null) {
       sender.accept(eviction);
       return;

@@ -31,7 +31,7 @@ public final class TransactionManagers {
       Beans.forEach(
           beans,
           bean -> {
-            watchBlocking(bean);
+            watchIfUnsynchronized(bean);
             if (Beans.isReactive(bean)) {
               reactive = true;
             }
@@ -39,17 +39,18 @@ public final class TransactionManagers {
     }
   }
 
-  /** Tracks the bean's transactions if it is a blocking manager without synchronization. */
-  public static void watchBlocking(Object bean) {
-    if (Transactions.PRESENT && bean instanceof AbstractPlatformTransactionManager manager) {
-      BlockingTransactions.watch(manager);
+  /** A synchronization holds the events of any other manager, which therefore stays as it is. */
+  private static void watchIfUnsynchronized(Object bean) {
+    if (bean instanceof AbstractPlatformTransactionManager manager
+        && ThreadTransactions.lacksSynchronization(manager)) {
+      ThreadTransactions.watch(manager);
     }
   }
 
-  /** Lets {@link HeldEvictions} see when a blocking manager's transaction encloses another. */
+  /** Lets {@link HeldEvictions} see all transactions of a blocking manager, and how they nest. */
   public static void watchNesting(Object bean) {
     if (Transactions.PRESENT && bean instanceof AbstractPlatformTransactionManager manager) {
-      EnclosingScopes.watch(manager);
+      ThreadTransactions.watch(manager);
     }
   }
 
