@@ -6,6 +6,7 @@ import io.memberlist.spring.autoconfigure.MemberlistProperties;
 import io.memberlist.spring.internal.boot3.Jackson2Mapping;
 import io.memberlist.spring.internal.codec.JsonClusterEventCodec;
 import io.memberlist.spring.internal.json.Jackson3Mapping;
+import io.memberlist.spring.internal.node.access.FeatureNode;
 import io.memberlist.spring.internal.relay.LossMeters;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringBootVersion;
@@ -53,7 +54,7 @@ public final class MemberlistBusAutoConfiguration {
   @ConditionalOnBean(MemberlistAutoConfiguration.class)
   @ConditionalOnSingleCandidate(Memberlist.class)
   MemberlistBusBridge memberlistBusBridge(
-      Memberlist node,
+      FeatureNode node,
       BusConsumer consumer,
       ServiceMatcher matcher,
       ConfigurableApplicationContext context) {

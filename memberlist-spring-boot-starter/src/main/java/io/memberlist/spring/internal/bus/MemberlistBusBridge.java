@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.bus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.memberlist.Memberlist;
+import io.memberlist.spring.internal.node.access.FeatureNode;
 import io.memberlist.spring.internal.node.access.NodeUser;
 import io.memberlist.spring.internal.relay.Losses;
 import io.memberlist.spring.internal.relay.RelayChannel;
@@ -12,6 +13,7 @@ import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
@@ -46,22 +48,27 @@ final class MemberlistBusBridge implements BusBridge, FeatureStatus, NodeUser, A
   private final BusConsumer consumer;
   private final ServiceMatcher matcher;
   private final Losses losses = new Losses("Bus");
-  private final RelayChannel channel;
+
+  /** Is absent if no node can start, so that there are no other instances to tell. */
+  private final Optional<RelayChannel> channel;
 
   /** Opens the channel. */
   MemberlistBusBridge(
-      Memberlist node,
+      FeatureNode features,
       String destination,
       BusCodec codec,
       BusConsumer consumer,
       ServiceMatcher matcher) {
-    this.node = node;
+    node = features.node();
     this.destination = destination;
     this.codec = codec;
     this.consumer = consumer;
     this.matcher = matcher;
     channel =
-        new RelayChannel(node, channelOf(destination), member -> true, losses, this::received);
+        features
+            .startable()
+            .map(it ->
+                new RelayChannel(it, channelOf(destination), _ -> true, losses, this::received));
   }
 
   /**
@@ -85,7 +92,8 @@ final class MemberlistBusBridge implements BusBridge, FeatureStatus, NodeUser, A
 
   @Override
   public void send(RemoteApplicationEvent event) {
-    channel.send(codec.encode(event), event.getClass().getSimpleName());
+    var bytes = codec.encode(event);
+    channel.ifPresent(open -> open.send(bytes, event.getClass().getSimpleName()));
   }
 
   private void received(String sender, byte[] bytes) throws IOException {
@@ -108,12 +116,12 @@ final class MemberlistBusBridge implements BusBridge, FeatureStatus, NodeUser, A
 
   @Override
   public void beforeDestruction(Duration timeout) {
-    channel.stopReceiving();
+    channel.ifPresent(RelayChannel::stopReceiving);
   }
 
   @Override
   public void close() {
-    channel.close();
+    channel.ifPresent(RelayChannel::close);
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.memberlist.spring.internal.cache;
 
-import io.memberlist.Memberlist;
 import io.memberlist.channel.Channel;
 import io.memberlist.channel.Gap;
 import io.memberlist.cluster.internal.eviction.EvictionChannel;
@@ -15,9 +14,9 @@ import io.memberlist.spring.internal.cache.shared.LiveCaches;
 import io.memberlist.spring.internal.cache.shared.SharedCache;
 import io.memberlist.spring.internal.cache.shared.SharedCaches;
 import io.memberlist.spring.internal.cache.stores.Stores;
-import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
 import io.memberlist.spring.internal.events.ClusterEvents;
+import io.memberlist.spring.internal.node.access.FeatureNode;
 import io.memberlist.spring.internal.node.access.NodeUser;
 import io.memberlist.spring.internal.node.tags.Identity;
 import io.memberlist.spring.internal.status.CacheStatus;
@@ -238,9 +237,9 @@ public final class CacheEvictions
   }
 
   private void openChannel(BeanFactory beans) {
-    var node = beans.getBeanProvider(Memberlist.class).getIfUnique();
-    if (node == null || MockedNodes.isMock(node)) {
-      outlet.switchOff(); // A mock has no channels.
+    var node = FeatureNode.startableIn(beans).orElse(null);
+    if (node == null) {
+      outlet.switchOff();
       return;
     }
     Identity.ifIn(listeners)

@@ -1,9 +1,9 @@
 package io.memberlist.spring.internal.jobs;
 
-import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.cluster.MemberlistCoordinator;
 import io.memberlist.spring.internal.node.access.ConditionalOnFeatureNode;
+import io.memberlist.spring.internal.node.access.FeatureNode;
 import io.memberlist.spring.internal.node.tags.AnnouncedTags;
 import io.memberlist.spring.internal.node.tags.InstanceState;
 import io.memberlist.spring.internal.ownership.MemberlistOwnershipAutoConfiguration;
@@ -15,6 +15,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Auto-configuration for choosing a coordinator among the instances of the application. */
 @AutoConfiguration(
@@ -33,12 +34,16 @@ public final class MemberlistCoordinatorAutoConfiguration {
   @Lazy(false)
   @ConditionalOnMissingBean(MemberlistCoordinator.class)
   NodeCoordinator memberlistCoordinator(
-      ObjectProvider<Memberlist> memberlist,
       MemberlistCoordinatorProperties properties,
       InstanceState state,
       ConfigurableApplicationContext context,
       AnnouncedTags tags) {
-    return new NodeCoordinator(memberlist::getObject, properties, tags, state, context);
+    return new NodeCoordinator(
+        SingletonSupplier.of(() -> FeatureNode.startableIn(context)),
+        properties,
+        tags,
+        state,
+        context);
   }
 
   /** Exists in a child context too, because a post-processor sees only its own context's beans. */

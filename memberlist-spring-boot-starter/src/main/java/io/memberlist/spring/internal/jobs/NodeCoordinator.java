@@ -15,7 +15,6 @@ import io.memberlist.spring.event.MemberlistStartedEvent;
 import io.memberlist.spring.event.MemberlistStoppedEvent;
 import io.memberlist.spring.internal.beans.Listeners;
 import io.memberlist.spring.internal.beans.OwnListener;
-import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.node.access.NodeUser;
 import io.memberlist.spring.internal.node.access.Phases;
 import io.memberlist.spring.internal.node.tags.AnnouncedTags;
@@ -47,7 +46,7 @@ public final class NodeCoordinator extends MemberlistCoordinator
 
   static final String BEAN_NAME = "memberlistCoordinator";
 
-  private final Supplier<Memberlist> memberlist;
+  private final Supplier<Optional<Memberlist>> memberlist;
   private final MemberlistCoordinatorProperties properties;
   private final AnnouncedTags tags;
   private final InstanceState state;
@@ -61,13 +60,13 @@ public final class NodeCoordinator extends MemberlistCoordinator
   /**
    * Creates an instance with no coordinator selected yet.
    *
-   * @param memberlist the node; looked up when it is needed
+   * @param memberlist the node, unless it can never start; looked up when it is needed
    * @param tags the node's tags, in which the start time is corrected if this host's clock is
    *     behind
    * @param context is notified when this instance gains or loses the coordinator role
    */
   NodeCoordinator(
-      Supplier<Memberlist> memberlist,
+      Supplier<Optional<Memberlist>> memberlist,
       MemberlistCoordinatorProperties properties,
       AnnouncedTags tags,
       InstanceState state,
@@ -149,8 +148,11 @@ public final class NodeCoordinator extends MemberlistCoordinator
   public Optional<String> peek() {
     return wanted
         ? consulted()
-        : new TaggedInstances(memberlist.get(), tags, state, context)
-            .oldest(properties.getSettleTime(), properties.getMinMembers());
+        : memberlist
+            .get()
+            .flatMap(node ->
+                new TaggedInstances(node, tags, state, context)
+                    .oldest(properties.getSettleTime(), properties.getMinMembers()));
   }
 
   @Override
@@ -168,14 +170,15 @@ public final class NodeCoordinator extends MemberlistCoordinator
   /** Says that the application relies on the coordinator, which the endpoint does not. */
   private void require() {
     if (!required) {
-      Identity.in(context).requireTags("the coordinator", memberlist.get());
+      memberlist.get().ifPresent(node -> Identity.in(context).requireTags("the coordinator", node));
       required = true;
     }
   }
 
   /** Returns the candidacy, entering the election first if the node is running. */
   private @Nullable Candidacy consult() {
-    if (candidacy != null || memberlist.get().status() != Memberlist.Status.RUNNING) {
+    if (candidacy != null
+        || memberlist.get().filter(node -> node.status() == Memberlist.Status.RUNNING).isEmpty()) {
       return candidacy;
     }
     var entered = enter();
@@ -203,13 +206,13 @@ public final class NodeCoordinator extends MemberlistCoordinator
    * Enters the election if necessary. Beans are looked up outside the lock, because a thread that
    * is creating them may need this lock.
    *
-   * @return null if the node is a mock, or if this bean was closed before it entered
+   * @return null if there is no node that can start, or if this bean was closed before it entered
    */
   private @Nullable Candidacy enter() {
     if (candidacy == null) {
-      var node = memberlist.get();
+      var node = memberlist.get().orElse(null);
       var created = create(node);
-      if (created != null) {
+      if (node != null && created != null) {
         JobsStatus.register(context.getBeanFactory(), node, created.runner());
         Interruption.register(context, created.runner().election());
         created.runner().registerMeters();
@@ -218,9 +221,9 @@ public final class NodeCoordinator extends MemberlistCoordinator
     return candidacy;
   }
 
-  private synchronized @Nullable Candidacy create(Memberlist node) {
+  private synchronized @Nullable Candidacy create(@Nullable Memberlist node) {
     wanted = true;
-    if (candidacy != null || closed || MockedNodes.isMock(node)) {
+    if (candidacy != null || closed || node == null) {
       return null;
     }
     candidacy = new Candidacy(this, node, properties, tags, state, context);

@@ -52,8 +52,7 @@ final class Exposure implements SmartInitializingSingleton, AopInfrastructureBea
   public void afterSingletonsInstantiated() {
     var configs =
         context.getBeansOfType(Memberlist.class, false, true).values().stream()
-            // isMock misses a mock whose config() is stubbed, but its status() is null.
-            .filter(node -> !MockedNodes.isMock(node) && node.status() != null)
+            .filter(node -> !MockedNodes.isMock(node))
             .map(Memberlist::config)
             .toList();
     configs.forEach(this::check);

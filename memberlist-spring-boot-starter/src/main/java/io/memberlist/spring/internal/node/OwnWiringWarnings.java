@@ -66,11 +66,7 @@ final class OwnWiringWarnings
       if (own.describeNodesAndConfigs().isEmpty() || TestMode.isOn(context.getEnvironment())) {
         return;
       }
-      // Skip mock nodes. isMock misses one whose config() is stubbed, but its status() is null.
-      var nodes =
-          existing(Memberlist.class)
-              .filter(node -> !MockedNodes.isMock(node) && node.status() != null)
-              .toList();
+      var nodes = existing(Memberlist.class).filter(node -> !MockedNodes.isMock(node)).toList();
       if (!nodes.isEmpty()) {
         warnOfUnusedDelegates(nodes);
         warnOfUnusedSeeds(nodes);

@@ -55,7 +55,7 @@ public final class NodeOwnership implements NodeUser, AutoCloseable {
     takeoverDelay = properties.getTakeoverDelay();
     application = Identity.in(context).application();
     this.state = state;
-    sole = features.isStandIn() ? null : SoleInstance.in(context.getEnvironment());
+    sole = features.startable().map(_ -> SoleInstance.in(context.getEnvironment())).orElse(null);
     observer = context.getBeanProvider(ShardObserver.class).getIfUnique(() -> _ -> {});
     ownership =
         builderFor(node)

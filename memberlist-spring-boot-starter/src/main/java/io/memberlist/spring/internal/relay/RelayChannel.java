@@ -7,7 +7,6 @@ import io.memberlist.channel.Channel;
 import io.memberlist.channel.ChannelHandler;
 import io.memberlist.channel.Gap;
 import io.memberlist.channel.Refusal;
-import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.relay.Losses.Reason;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,16 +35,13 @@ public final class RelayChannel implements AutoCloseable {
   private final Channel channel;
   private final Audience audience;
   private final Losses losses;
-  private final boolean mocked;
   private final AtomicBoolean receiving = new AtomicBoolean(true);
 
   /** Opens the channel to the members that match the filter. */
   public RelayChannel(
       Memberlist node, String name, Predicate<Node> filter, Losses losses, Receiver receiver) {
     this.losses = losses;
-    this.mocked = MockedNodes.isMock(node);
-    this.channel =
-        MockedNodes.orStandIn(node).channel(name, new Handler(node, losses, receiver, receiving));
+    this.channel = node.channel(name, new Handler(node, losses, receiver, receiving));
     this.audience = channel.to(filter);
   }
 
@@ -55,9 +51,6 @@ public final class RelayChannel implements AutoCloseable {
    * @param subject names the message in the log
    */
   public void send(byte[] message, String subject) {
-    if (mocked) {
-      return; // A mock node has no other instances, so nothing is lost.
-    }
     try {
       audience.send(message);
     } catch (IllegalArgumentException e) {

@@ -6,7 +6,6 @@ import io.memberlist.Memberlist;
 import io.memberlist.internal.UntrustedText;
 import io.memberlist.internal.net.FormerMember;
 import io.memberlist.spring.autoconfigure.SeedProvider;
-import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.config.checks.Durations;
 import io.memberlist.spring.internal.config.checks.InvalidMemberlistPropertyException;
 import io.memberlist.spring.internal.config.checks.PropertyViolations;
@@ -56,7 +55,7 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
       "If the data source routes by tenant, mark one that does not with @MemberlistDataSource";
 
   private final SeedTable table;
-  private final Supplier<Memberlist> memberlist;
+  private final Supplier<Optional<Memberlist>> memberlist;
   private final MemberlistJdbcProperties properties;
   private final ThreadFactory threads;
   private final Duration patience;
@@ -76,7 +75,7 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
 
   JdbcSeeds(
       SeedTable table,
-      Supplier<Memberlist> memberlist,
+      Supplier<Optional<Memberlist>> memberlist,
       MemberlistJdbcProperties properties,
       ThreadFactory threads,
       Duration patience) {
@@ -127,8 +126,8 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
   }
 
   private @Nullable Row ownRow() {
-    var node = memberlist.get();
-    if (node.status() != Memberlist.Status.RUNNING) {
+    var node = memberlist.get().orElse(null);
+    if (node == null || node.status() != Memberlist.Status.RUNNING) {
       return null;
     }
     var local = node.localNode();
@@ -203,7 +202,7 @@ final class JdbcSeeds implements SeedProvider, SmartLifecycle {
   /** Fails the start if the table is missing or unwritable, but not if the database is down. */
   @Override
   public synchronized void start() {
-    if (MockedNodes.isMock(memberlist.get())) {
+    if (memberlist.get().isEmpty()) {
       return;
     }
     long period = properties.getExpiry().toMillis() / RENEWALS_PER_EXPIRY;

@@ -2,7 +2,6 @@ package io.memberlist.spring.internal.seeds;
 
 import static io.memberlist.spring.internal.seeds.MemberlistJdbcProperties.PREFIX;
 
-import io.memberlist.Memberlist;
 import io.memberlist.internal.guard.CleanThreads;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.autoconfigure.MemberlistProperties;
@@ -10,6 +9,7 @@ import io.memberlist.spring.autoconfigure.jdbc.MemberlistDataSource;
 import io.memberlist.spring.internal.config.checks.InvalidMemberlistPropertyException;
 import io.memberlist.spring.internal.config.checks.PropertyViolations;
 import io.memberlist.spring.internal.config.conditions.ConditionalOnSwitch;
+import io.memberlist.spring.internal.node.access.FeatureNode;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import javax.sql.DataSource;
@@ -46,7 +46,7 @@ public final class MemberlistJdbcAutoConfiguration {
   @Nullable JdbcSeeds memberlistJdbcSeeds(
       @MemberlistDataSource ObjectProvider<DataSource> marked,
       ObjectProvider<DataSource> all,
-      ObjectProvider<Memberlist> memberlist,
+      ObjectProvider<FeatureNode> features,
       MemberlistProperties node,
       MemberlistJdbcProperties properties) {
     if (node.isStandalone()) {
@@ -55,9 +55,9 @@ public final class MemberlistJdbcAutoConfiguration {
     var threads = CleanThreads.withCurrentLoader();
     return new JdbcSeeds(
         new SeedTable(choose(marked, all), properties),
-        memberlist::getObject,
+        () -> features.getObject().startable(),
         properties,
-        task -> threads.named(memberlist.getObject().config().name(), "seeds").newThread(task),
+        task -> threads.named(features.getObject().node().config().name(), "seeds").newThread(task),
         JdbcSeeds.PATIENCE);
   }
 

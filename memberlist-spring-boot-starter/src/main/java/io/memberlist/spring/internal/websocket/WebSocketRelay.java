@@ -11,6 +11,7 @@ import io.memberlist.channel.ChannelHandler;
 import io.memberlist.spring.cluster.LocalClients;
 import io.memberlist.spring.internal.instances.ApplicationInstances;
 import io.memberlist.spring.internal.instances.ServiceTags;
+import io.memberlist.spring.internal.node.access.FeatureNode;
 import io.memberlist.spring.internal.node.access.NodeUser;
 import io.memberlist.spring.internal.node.tags.Identity;
 import io.memberlist.spring.internal.relay.Losses;
@@ -61,7 +62,7 @@ public final class WebSocketRelay
   public void afterSingletonsInstantiated() {
     var brokers = context.getBeanProvider(AbstractBrokerMessageHandler.class).stream().toList();
     if (brokers.size() == 1 && brokers.getFirst() instanceof SimpleBrokerMessageHandler simple) {
-      connect(simple, context.getBean(Memberlist.class));
+      FeatureNode.startableIn(context).ifPresent(node -> connect(simple, node));
     } else if (brokers.isEmpty()) {
       discardMessages();
     } else {
@@ -74,9 +75,8 @@ public final class WebSocketRelay
    * shares the web instances' settings. If it refused them, the sender could count them as lost.
    */
   private void discardMessages() {
-    context
-        .getBeanProvider(Memberlist.class)
-        .ifUnique(node -> discarding = node.channel(CHANNEL, ChannelHandler.NONE));
+    FeatureNode.startableIn(context)
+        .ifPresent(node -> discarding = node.channel(CHANNEL, ChannelHandler.NONE));
     boolean servesPlainWebSockets = context.containsBean("webSocketHandlerMapping");
     log.atLevel(servesPlainWebSockets ? Level.WARN : Level.INFO)
         .log(NO_EFFECT, "the application has no STOMP broker; see @EnableWebSocketMessageBroker");

@@ -218,7 +218,7 @@ class JobHandOverTest {
     var own = new GenericApplicationContext(context);
     own.refresh();
     return new NodeCoordinator(
-        () -> context.getBean(Memberlist.class),
+        () -> Optional.of(context.getBean(Memberlist.class)),
         properties,
         context.getBean(AnnouncedTags.class),
         context.getBean(InstanceState.class),

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -247,7 +248,7 @@ class RunOnCoordinatorTest {
               new NodeCoordinator(
                   () -> {
                     looks.incrementAndGet();
-                    return node;
+                    return Optional.of(node);
                   },
                   new MemberlistCoordinatorProperties(),
                   context.getBean(AnnouncedTags.class),

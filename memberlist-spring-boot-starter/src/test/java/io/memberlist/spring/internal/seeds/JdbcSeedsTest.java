@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
@@ -142,7 +143,9 @@ class JdbcSeedsTest {
         });
     try (var node = plain("a")) {
       var table = new SeedTable(hanging, properties);
-      var seeds = new JdbcSeeds(table, () -> node, properties, Thread::new, Duration.ofMillis(20));
+      var seeds =
+          new JdbcSeeds(
+              table, () -> Optional.of(node), properties, Thread::new, Duration.ofMillis(20));
       seeds.start();
 
       assertThat(seeds.seeds()).isEmpty();
@@ -161,7 +164,9 @@ class JdbcSeedsTest {
       when(table.renew(new Row("", node.localNode().addressText(), "a")))
           .thenReturn(List.of(new Row("", "10.0.0.2:7946", "b")))
           .thenThrow(new SQLException("connection refused"));
-      var seeds = new JdbcSeeds(table, () -> node, properties, Thread::new, Duration.ofMinutes(1));
+      var seeds =
+          new JdbcSeeds(
+              table, () -> Optional.of(node), properties, Thread::new, Duration.ofMinutes(1));
       seeds.start();
 
       await().until(() -> seeds.ageSeconds() > 0.1 && log.getOut().contains("refused"));

@@ -1,7 +1,10 @@
 package io.memberlist.spring.internal.node.access;
 
+import io.memberlist.Config;
 import io.memberlist.Memberlist;
 import io.memberlist.spring.internal.config.MockedNodes;
+import java.util.Optional;
+import org.springframework.beans.factory.BeanFactory;
 
 /**
  * The node that the features use: the application's, or a real one that never starts if a test has
@@ -18,14 +21,20 @@ public final class FeatureNode {
 
   public FeatureNode(Memberlist memberlist) {
     standIn = MockedNodes.isMock(memberlist);
-    node = MockedNodes.orStandIn(memberlist);
+    node = standIn ? Memberlist.of(Config.lan().name("mock").build()) : memberlist;
   }
 
-  /** Returns whether the node stands in for a mock, and so never starts. */
-  public boolean isStandIn() {
-    return standIn;
+  /** Returns the node for a feature that has nothing to do unless a node can start. */
+  public static Optional<Memberlist> startableIn(BeanFactory beans) {
+    return Optional.ofNullable(beans.getBeanProvider(FeatureNode.class).getIfAvailable())
+        .flatMap(FeatureNode::startable);
   }
 
+  public Optional<Memberlist> startable() {
+    return standIn ? Optional.empty() : Optional.of(node);
+  }
+
+  /** Returns the node for a feature whose calls must work in any case. */
   public Memberlist node() {
     return node;
   }

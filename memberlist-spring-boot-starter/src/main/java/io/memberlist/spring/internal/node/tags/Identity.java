@@ -136,7 +136,7 @@ public final class Identity implements SmartInitializingSingleton {
    * @throws IdentityException if it cannot work
    */
   public void requireInstances(String feature, Memberlist used) {
-    if (neededBy == null && !isMock(used)) {
+    if (neededBy == null && !MockedNodes.isMock(used)) {
       if (node == null || started) {
         checkSettings(feature, used.config());
       }
@@ -146,7 +146,7 @@ public final class Identity implements SmartInitializingSingleton {
 
   /** Like {@link #requireInstances}, for a feature that finds the instances by their tags. */
   public void requireTags(String feature, Memberlist used) {
-    if (tagsNeededBy != null || isMock(used)) {
+    if (tagsNeededBy != null || MockedNodes.isMock(used)) {
       return;
     }
     requireInstances(feature, used);
@@ -195,13 +195,6 @@ public final class Identity implements SmartInitializingSingleton {
   public void listsCaches(Memberlist used) {
     tags.announce(ServiceTags.CACHES, "1");
     ServiceAnnouncement.broadcast(used); // An application's own node may be running already.
-  }
-
-  /**
-   * {@code MockedNodes.isMock} misses a mock whose config() is stubbed, but its status() is null.
-   */
-  private static boolean isMock(Memberlist node) {
-    return MockedNodes.isMock(node) || node.status() == null;
   }
 
   /** Is called before each start of the starter's node. */
