@@ -236,7 +236,7 @@ public final class MemberlistNodeConfiguration {
       throw keyProblem; // An invalid key is reported only if all other properties are valid.
     }
     tags.requireNoneReserved();
-    // PropertyAdvice runs in the background, because it would add a few milliseconds to startup.
+    // In the background, so that a slow or failing property source cannot hold up the start.
     CleanThreads.withCurrentLoader()
         .named(factory.name(), "advice")
         .newThread(() -> PropertyAdvice.log(environment))

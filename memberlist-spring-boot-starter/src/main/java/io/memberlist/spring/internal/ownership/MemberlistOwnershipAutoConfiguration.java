@@ -6,7 +6,6 @@ import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.config.conditions.ConditionalOnSwitch;
 import io.memberlist.spring.internal.node.access.ConditionalOnFeatureNode;
 import io.memberlist.spring.internal.node.access.FeatureNode;
-import io.memberlist.spring.internal.node.access.NodeUser;
 import io.memberlist.spring.internal.node.tags.InstanceState;
 import io.memberlist.spring.internal.ui.ShardTable;
 import io.memberlist.spring.internal.ui.UiHub;
@@ -60,13 +59,9 @@ public final class MemberlistOwnershipAutoConfiguration implements SmartInitiali
     };
   }
 
-  /**
-   * Hides the class of the bean, because Spring loads every type that the methods of a bean's
-   * declared type mention, even if the bean is lazy.
-   */
   @Bean(name = NodeOwnership.BEAN_NAME, destroyMethod = "close")
   @Lazy
-  NodeUser memberlistNodeOwnership(FeatureNode features, InstanceState state) {
+  NodeOwnership memberlistNodeOwnership(FeatureNode features, InstanceState state) {
     return new NodeOwnership(features, state, context);
   }
 

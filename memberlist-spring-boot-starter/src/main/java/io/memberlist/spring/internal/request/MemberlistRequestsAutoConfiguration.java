@@ -3,7 +3,6 @@ package io.memberlist.spring.internal.request;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.internal.node.access.ConditionalOnFeatureNode;
 import io.memberlist.spring.internal.node.access.FeatureNode;
-import io.memberlist.spring.internal.node.access.NodeUser;
 import io.memberlist.spring.request.ClusterRequestHandler;
 import io.memberlist.spring.request.ClusterRequests;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -34,13 +33,9 @@ public final class MemberlistRequestsAutoConfiguration implements SmartInitializ
     HandlerSearch.registerHandlersIfAny(context);
   }
 
-  /**
-   * Hides the class of the bean, because Spring loads every type that the methods of a bean's
-   * declared type mention, even if the bean is lazy.
-   */
   @Bean(name = NodeRequests.BEAN_NAME, destroyMethod = "close")
   @Lazy
-  NodeUser memberlistNodeRequests(FeatureNode features) {
+  NodeRequests memberlistNodeRequests(FeatureNode features) {
     return NodeRequests.create(features.node(), context);
   }
 

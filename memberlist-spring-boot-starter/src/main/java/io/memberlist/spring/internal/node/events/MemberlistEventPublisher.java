@@ -25,7 +25,6 @@ import io.memberlist.spring.internal.beans.ApplicationThreads;
 import io.memberlist.spring.internal.config.MockedNodes;
 import io.memberlist.spring.internal.instances.ServiceTags;
 import io.memberlist.spring.internal.node.access.Phases;
-import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -208,20 +207,11 @@ public class MemberlistEventPublisher implements EventDelegate, ConflictDelegate
     try {
       publisher.publishEvent(event);
     } catch (Throwable e) {
-      log.error(
-          "{} failed to handle a {}", describeListener(e), event.getClass().getSimpleName(), e);
+      log.error("A listener failed to handle a {}", event.getClass().getSimpleName(), e);
     }
   }
 
-  private static String describeListener(Throwable failure) {
-    var thrown =
-        failure instanceof UndeclaredThrowableException wrapper && wrapper.getCause() != null
-            ? wrapper.getCause()
-            : failure;
-    return describeListener(thrown.getStackTrace());
-  }
-
-  /** Finds the listener in a stack trace, because Spring does not report which one it called. */
+  /** Finds a listener that hangs, for which there is no exception with a stack trace to log. */
   private static String describeListener(StackTraceElement... stack) {
     return Arrays.stream(stack)
         .takeWhile(frame -> !frame.getClassName().endsWith("EventMulticaster"))

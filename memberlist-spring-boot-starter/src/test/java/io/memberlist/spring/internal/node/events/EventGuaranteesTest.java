@@ -185,7 +185,7 @@ class EventGuaranteesTest {
 
     assertThat(seen).containsExactly("joined 1", "started before", "stopped 0");
     assertThat(output)
-        .contains("Failing.started failed to handle a MemberlistStartedEvent")
+        .contains("failed to handle a MemberlistStartedEvent", "Failing.started")
         .contains("no room");
   }
 
