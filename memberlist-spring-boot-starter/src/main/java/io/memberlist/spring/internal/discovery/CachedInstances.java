@@ -4,7 +4,6 @@ import static org.springframework.cloud.loadbalancer.core.CachingServiceInstance
 
 import io.memberlist.spring.internal.beans.OwnListener;
 import java.time.Duration;
-import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
@@ -14,19 +13,18 @@ import org.springframework.context.ApplicationListener;
  * Empties Spring Cloud's cache of instances whenever they change. The starter's supplier has no
  * cache, but with any other, calls would go to a stopped instance for 35 s.
  */
-final class CachedInstances
-    implements ApplicationListener<HeartbeatEvent>, OwnListener, AopInfrastructureBean {
+record CachedInstances(BeanFactory beans, Heartbeats heartbeats)
+    implements ApplicationListener<HeartbeatEvent>, OwnListener {
 
   /** A lookup that began before the change stores the old list, so it is emptied again later. */
   private static final Duration SLOW_LOOKUP = Duration.ofSeconds(1);
 
-  // Transient, so that a JSON mapper that reads fields does not reach the encryption keys.
-  private final transient BeanFactory beans;
-  private final transient Heartbeats heartbeats;
-
-  CachedInstances(BeanFactory beans, Heartbeats heartbeats) {
-    this.beans = beans;
-    this.heartbeats = heartbeats;
+  /**
+   * Begins with the first load balancer, because heartbeats need a thread that an application
+   * without calls must not pay for. Further ones add an equal listener, which Spring ignores.
+   */
+  static void watch(Heartbeats heartbeats) {
+    heartbeats.addListener(context -> new CachedInstances(context, heartbeats));
   }
 
   @Override

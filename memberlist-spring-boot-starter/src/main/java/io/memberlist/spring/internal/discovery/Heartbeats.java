@@ -18,14 +18,16 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Notifies Spring Cloud when the discovered instances change. Publishes at most one {@link
@@ -50,7 +52,7 @@ final class Heartbeats
   private static final long EXPIRY_CHECK_SECONDS = 10;
 
   private final Instances instances;
-  private final ApplicationEventPublisher publisher;
+  private final ConfigurableApplicationContext context;
   private final ScheduledExecutorService timer;
   private final AtomicBoolean checkScheduled = new AtomicBoolean();
   private final AtomicBoolean expiryScheduled = new AtomicBoolean();
@@ -70,13 +72,13 @@ final class Heartbeats
    * Creates a listener that watches the given instances.
    *
    * @param instances the service instances in the cluster
-   * @param publisher publishes the heartbeat events
+   * @param context publishes the heartbeat events
    * @param node name of the local node, for the name of the thread
    */
-  Heartbeats(Instances instances, ApplicationEventPublisher publisher, String node) {
+  Heartbeats(Instances instances, ConfigurableApplicationContext context, String node) {
     this.instances = instances;
-    this.publisher = publisher;
-    var threads = ApplicationThreads.of(publisher).numbered("memberlist-" + node + "-heartbeat-");
+    this.context = context;
+    var threads = ApplicationThreads.of(context).numbered("memberlist-" + node + "-heartbeat-");
     // The policy drops a check that is scheduled after close().
     this.timer = new ScheduledThreadPoolExecutor(1, threads, new DiscardPolicy());
   }
@@ -91,17 +93,25 @@ final class Heartbeats
   public void onApplicationEvent(MemberlistEvent event) {
     if (event instanceof MemberlistStartedEvent) {
       instances.nodeStarted();
-      publisher.publishEvent(new LazyRegisteredEvent<>(this, event.getMemberlist()::config));
+      context.publishEvent(new LazyRegisteredEvent<>(this, event.getMemberlist()::config));
     }
     if (event instanceof NodeSuspectedEvent || event instanceof NodeLeftEvent) {
       instances.recentlyGone().note(((NodeEvent) event).getNode());
     }
     if (event instanceof NodeEvent
-        && (hasListener || Listeners.exist(publisher, HeartbeatEvent.class))) {
+        && (hasListener || Listeners.exist(context, HeartbeatEvent.class))) {
       hasListener = true;
       sequence = event.getSequence();
       scheduleChecks();
     }
+  }
+
+  /** Adds a listener to the running application. It gets a heartbeat for the present instances. */
+  synchronized void addListener(
+      Function<BeanFactory, ApplicationListener<HeartbeatEvent>> listener) {
+    context.addApplicationListener(listener.apply(context));
+    hasListener = true;
+    scheduleChecks();
   }
 
   private void scheduleChecks() {
@@ -134,7 +144,7 @@ final class Heartbeats
     if (!current.equals(lastPublished)) {
       lastPublished = current;
       lastValue = Math.max(sequence, lastValue + 1);
-      publisher.publishEvent(new Heartbeat(this, lastValue));
+      context.publishEvent(new Heartbeat(this, lastValue));
     }
   }
 

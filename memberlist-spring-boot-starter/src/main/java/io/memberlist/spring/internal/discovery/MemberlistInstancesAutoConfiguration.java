@@ -4,6 +4,7 @@ import io.memberlist.Memberlist;
 import io.memberlist.spring.autoconfigure.MemberlistAutoConfiguration;
 import io.memberlist.spring.discovery.MemberlistDiscoveryClient;
 import io.memberlist.spring.internal.config.conditions.ConditionalOnSwitch;
+import io.memberlist.spring.internal.node.access.FeatureNode;
 import io.memberlist.spring.internal.node.tags.AnnouncedTags;
 import io.memberlist.spring.internal.node.tags.MemberlistDiscoveryProperties;
 import io.memberlist.spring.internal.node.tags.ServiceAnnouncement;
@@ -21,7 +22,7 @@ import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
@@ -66,9 +67,8 @@ public final class MemberlistInstancesAutoConfiguration {
   @Bean
   @ConditionalOnMissingBean
   Heartbeats memberlistHeartbeats(
-      Instances instances, ApplicationContext context, Memberlist memberlist) {
-    var config = memberlist.config();
-    return new Heartbeats(instances, context, config == null ? "mock" : config.name());
+      Instances instances, ConfigurableApplicationContext context, FeatureNode features) {
+    return new Heartbeats(instances, context, features.node().config().name());
   }
 
   /**
@@ -128,10 +128,5 @@ public final class MemberlistInstancesAutoConfiguration {
         MemberlistLoadBalancerClientConfiguration.class,
         LoadBalancerConfigurationOrder.class
       })
-  static class LoadBalancer {
-    @Bean
-    CachedInstances memberlistCachedInstances(ApplicationContext context, Heartbeats heartbeats) {
-      return new CachedInstances(context, heartbeats);
-    }
-  }
+  static class LoadBalancer {}
 }

@@ -5,6 +5,7 @@ import io.memberlist.spring.internal.node.tags.MemberlistDiscoveryProperties;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
@@ -69,6 +70,11 @@ public class MemberlistLoadBalancerClientConfiguration {
       builder.withRequestBasedStickySession();
     }
     return builder.build(context);
+  }
+
+  @Bean
+  InitializingBean memberlistCachedInstances(Heartbeats heartbeats) {
+    return () -> CachedInstances.watch(heartbeats);
   }
 
   /**

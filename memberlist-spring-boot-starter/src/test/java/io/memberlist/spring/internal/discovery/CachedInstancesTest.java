@@ -67,6 +67,7 @@ class CachedInstancesTest {
   @Test
   void andAgainAfterALookupThatWasUnderWayHasStoredTheOldList() {
     try (var caller = TestApplication.start(NO_WEB, NO_EXPIRY, "memberlist.auto-startup=false")) {
+      assertThat(instancesOfStock(caller)).isZero();
       var cache =
           caller
               .context()
