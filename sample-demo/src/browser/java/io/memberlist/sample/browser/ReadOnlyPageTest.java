@@ -157,6 +157,28 @@ class ReadOnlyPageTest {
   }
 
   @Test
+  void aSeedWithAnotherKeyHasAnsweredAndTheProblemIsLegible(Browser browser) {
+    var seed = applications.plain("shop-1", "--memberlist.secret-key=MDEyMzQ1Njc4OWFiY2RlZg==");
+    var context =
+        applications.plain(
+            "shop-2",
+            "--memberlist.secret-key=MDAwMTAyMDMwNDA1MDYwNw==",
+            "--memberlist.join.seeds=" + Applications.seed(seed));
+    browser.screen(1280, 800, Browser.STILL);
+    browser.go(Applications.url(context));
+
+    browser.awaitVerdict("a seed has answered, but the join failed");
+    browser.await(() -> browser.row("shop-2").contains("could not join"));
+
+    browser.save("other-key");
+    assertThat(browser.text("#verdict")).contains("could not decrypt");
+    assertThat(browser.row("shop-2")).doesNotContain("...");
+    var label = browser.all(".node text").getFirst().getRect();
+    assertThat(browser.all(".seed-next").getFirst().getRect().y)
+        .isGreaterThanOrEqualTo(label.y + label.height);
+  }
+
+  @Test
   void onAPhoneEveryCardHasTheWholeWidth(Browser browser) {
     var context = applications.plain("shop-1");
     applications.member("shop-2", context);

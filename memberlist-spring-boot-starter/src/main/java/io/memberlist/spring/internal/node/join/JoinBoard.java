@@ -88,6 +88,11 @@ public final class JoinBoard implements JoinProgressSource, FeatureStatus, NodeS
     return status;
   }
 
+  @Override
+  public boolean wasRefused() {
+    return finding.isRefusal();
+  }
+
   /** Applies a change to the status atomically. */
   public void update(UnaryOperator<JoinStatus> change) {
     synchronized (this) {
