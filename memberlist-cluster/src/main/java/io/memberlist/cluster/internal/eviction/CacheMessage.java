@@ -23,6 +23,8 @@ import java.io.UncheckedIOException;
  *                                evicting member, which sends it back behind its evictions, to
  *                                show that none up to this one is still in flight
  * 5 run number cache             clear the cache, in place of too many keys
+ * 6 to 127, run number cache     reserved for ways to evict; read as a clear of the cache
+ * 128 to 255                     reserved for messages that evict nothing; ignored
  * </pre>
  */
 sealed interface CacheMessage {
@@ -72,7 +74,7 @@ sealed interface CacheMessage {
 
   /**
    * Says that its sender loads the missing entries of a cache again, so that a put must reach it.
-   * It has the form of an eviction from no cache, because an unknown type would be read as a clear.
+   * It has the form of an eviction from no cache.
    */
   record Reloads(Reloading reloading) implements CacheMessage {
     static final String BY_HAND = "reloads";
@@ -129,6 +131,11 @@ sealed interface CacheMessage {
       throw new UncheckedIOException(e);
     }
     return bytes.toByteArray();
+  }
+
+  /** Returns whether a later version has sent this, and it is safe to pass over. */
+  static boolean isIgnored(byte[] message) {
+    return message.length > 0 && message[0] < 0;
   }
 
   /**
