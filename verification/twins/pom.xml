@@ -1,0 +1,203 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.memberlist</groupId>
+    <artifactId>memberlist-parent</artifactId>
+    <version>1.0.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>memberlist-twins</artifactId>
+  <name>Memberlist: twins</name>
+  <description>Runs ordinary programs with and without the starter, and compares what their users see; ships nothing.</description>
+
+  <properties>
+    <module.name>io.memberlist.twins</module.name>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.source.skip>true</maven.source.skip>
+    <!-- The libraries' dependencies are not ours to choose -->
+    <enforcer.skip>true</enforcer.skip>
+    <kotlin.version>2.5.0</kotlin.version>
+    <!-- a daemon would outlive the build -->
+    <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
+  </properties>
+
+  <!-- Kotlin's libraries must have the compiler's version, which is newer than the one that Spring Boot manages. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-bom</artifactId>
+        <version>${kotlin.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
+  <!-- The test starter is left out, so that the programs run as in production. -->
+  <dependencies>
+    <dependency>
+      <groupId>io.memberlist</groupId>
+      <artifactId>memberlist-spring-boot-starter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.memberlist</groupId>
+      <artifactId>memberlist-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webmvc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-webflux</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-cache</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-data-jpa</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-security</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-quartz</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-loadbalancer</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-jcache</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>jcache</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-hibernate7</artifactId>
+      <!-- The version that Spring Boot manages could not be resolved, for lack of its parent POM. -->
+      <version>3.1.8</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.module</groupId>
+      <artifactId>jackson-module-kotlin</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jetbrains.kotlin</groupId>
+      <artifactId>kotlin-reflect</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-maven-plugin</artifactId>
+        <version>${kotlin.version}</version>
+        <configuration>
+          <jvmTarget>${maven.compiler.release}</jvmTarget>
+          <javaParameters>true</javaParameters>
+        </configuration>
+        <executions>
+          <execution>
+            <!-- After javac, because the programs in Kotlin use the runner. -->
+            <phase>test-compile</phase>
+            <goals>
+              <goal>test-compile</goal>
+            </goals>
+            <configuration>
+              <sourceDirs>
+                <sourceDir>src/test/kotlin</sourceDir>
+              </sourceDirs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <!-- Runs the programs on other jars than this build's, such as the release's: -Dtwins.jars="$(.ci/build-release)" -->
+    <profile>
+      <id>other-jars</id>
+      <activation>
+        <property>
+          <name>twins.jars</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- the version in the names of those jars -->
+        <twins.version>1.0.0-SNAPSHOT</twins.version>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <classpathDependencyExcludes>
+                <exclude>io.memberlist:memberlist-core</exclude>
+                <exclude>io.memberlist:memberlist-cluster</exclude>
+                <exclude>io.memberlist:memberlist-simulator</exclude>
+                <exclude>io.memberlist:memberlist-test</exclude>
+                <exclude>io.memberlist:memberlist-spring-boot3</exclude>
+                <exclude>io.memberlist:memberlist-spring-boot-ui</exclude>
+                <exclude>io.memberlist:memberlist-spring-boot-starter</exclude>
+              </classpathDependencyExcludes>
+              <additionalClasspathElements>
+                <element>${twins.jars}/memberlist-core-${twins.version}.jar</element>
+                <element>${twins.jars}/memberlist-cluster-${twins.version}.jar</element>
+                <element>${twins.jars}/memberlist-simulator-${twins.version}.jar</element>
+                <element>${twins.jars}/memberlist-test-${twins.version}.jar</element>
+                <element>${twins.jars}/memberlist-spring-boot3-${twins.version}.jar</element>
+                <element>${twins.jars}/memberlist-spring-boot-ui-${twins.version}.jar</element>
+                <element>${twins.jars}/memberlist-spring-boot-starter-${twins.version}.jar</element>
+              </additionalClasspathElements>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>
