@@ -4,8 +4,6 @@ import static org.springframework.transaction.support.TransactionSynchronization
 import static org.springframework.transaction.support.TransactionSynchronization.STATUS_ROLLED_BACK;
 import static org.springframework.transaction.support.TransactionSynchronization.STATUS_UNKNOWN;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionDefinition;
@@ -27,17 +25,23 @@ import org.springframework.transaction.support.DefaultTransactionDefinition;
  *
  * <p>A thread has one only while there is something in it. Needs spring-tx.
  */
+@SuppressWarnings("ReferenceEquality") // Spring passes the same object to each callback.
 final class ThreadTransactions {
 
   private static final ThreadLocal<@Nullable ThreadTransactions> OF_THREAD = new ThreadLocal<>();
 
-  /** An open transaction. It has tasks only if its manager has no synchronization. */
+  /**
+   * An open transaction, and the one around it. Every watched transaction has one, so it is small.
+   *
+   * @param tasks null unless its manager has no synchronization
+   */
   private record Open(
-      TransactionExecution transaction, Listener listener, @Nullable HeldTasks tasks) {}
+      TransactionExecution transaction,
+      Listener listener,
+      @Nullable HeldTasks tasks,
+      @Nullable Open outer) {}
 
-  /** The innermost is the last. Every watched transaction comes here, so this allocates little. */
-  private final List<Open> stack = new ArrayList<>(2);
-
+  private @Nullable Open innermost;
   private @Nullable HeldTasks afterOutermost;
 
   /**
@@ -70,11 +74,9 @@ final class ThreadTransactions {
   /** Returns the tasks of the innermost running transaction without synchronization, if any. */
   static @Nullable HeldTasks unsynchronized() {
     var thread = OF_THREAD.get();
-    if (thread != null) {
-      for (var open : thread.stack.reversed()) {
-        if (open.tasks != null && !open.listener.isSuspended()) {
-          return open.tasks;
-        }
+    for (var open = thread == null ? null : thread.innermost; open != null; open = open.outer) {
+      if (open.tasks != null && !open.listener.isSuspended()) {
+        return open.tasks;
       }
     }
     return null;
@@ -126,14 +128,14 @@ final class ThreadTransactions {
   }
 
   private void dropIfEmpty() {
-    if (stack.isEmpty() && found == null && suspended == null) {
+    if (innermost == null && found == null && suspended == null) {
       OF_THREAD.set(null); // A removal would make the next transaction allocate the entry anew.
     }
   }
 
   private int depth() {
     int depth = 0;
-    for (var open : stack) {
+    for (var open = innermost; open != null; open = open.outer) {
       depth += open.transaction.isNested() ? 0 : 1;
     }
     return depth;
@@ -149,12 +151,12 @@ final class ThreadTransactions {
         tasks = new HeldTasks();
       }
     }
-    stack.add(new Open(transaction, listener, tasks));
+    innermost = new Open(transaction, listener, tasks, innermost);
   }
 
   private @Nullable HeldTasks tasksOf(TransactionExecution transaction) {
-    for (var open : stack) {
-      if (open.transaction.equals(transaction)) {
+    for (var open = innermost; open != null; open = open.outer) {
+      if (open.transaction == transaction) {
         return open.tasks;
       }
     }
@@ -164,13 +166,17 @@ final class ThreadTransactions {
   private void end(TransactionExecution transaction, int status) {
     var tasks = tasksOf(transaction);
     // Spring calls no further listener after one has thrown, so others may have ended unseen.
-    stack.removeIf(open -> open.transaction.equals(transaction) || open.transaction.isCompleted());
-    var waiting = stack.isEmpty() ? afterOutermost : null;
+    while (innermost != null
+        && (innermost.transaction == transaction || innermost.transaction.isCompleted())) {
+      innermost = innermost.outer;
+    }
+    boolean nested = transaction.isNested() && innermost != null;
+    var waiting = innermost == null ? afterOutermost : null;
     if (waiting != null) {
       afterOutermost = null;
     }
     dropIfEmpty();
-    if (tasks != null && stack.stream().noneMatch(open -> open.tasks == tasks)) {
+    if (tasks != null && !nested) {
       EvictingCall.transactionEnded(transaction.getTransactionName());
       tasks.completeEvictionsFirst(status);
     } else if (tasks != null && status != STATUS_COMMITTED) {
