@@ -141,7 +141,7 @@ final class Publishers implements Scenario {
 
   private void maybeThrow(double chance) {
     if (random.chance(chance)) {
-      if (random.nextBoolean()) {
+      if (random.nextBoolean() && !calm) { // An Error is a gap.
         throw new Error("the handler fails");
       }
       throw new IllegalStateException("the handler fails");
