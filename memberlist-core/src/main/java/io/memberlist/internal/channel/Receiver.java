@@ -139,7 +139,7 @@ final class Receiver {
     boolean wasOpenEnded = link.isOpenEnded();
     var status = link.receive(data, handlerQueue, now);
     if (wasOpenEnded && !link.isOpenEnded() && !LossReporter.owns(link.channel)) {
-      reportEnd(link);
+      announceEnd(link);
       if (link.lastMessageAt != Link.NEVER && hasLeft(link.sender)) {
         var report = link.asReport(link.lastMessageAt);
         reportsToMake.add(() -> lossReporter.closedAfterLeave(report));
@@ -310,7 +310,7 @@ final class Receiver {
       link.abandon();
     } else if (link.isOpenEnded()) {
       link.reportFailure(handlerQueue, host.node(link.sender).orElse(null), reason, host.uptime());
-      reportEnd(link);
+      announceEnd(link);
       if (link.senderLeftAt != Link.NEVER) {
         var report = link.asReport(host.uptime());
         long leftAt = link.senderLeftAt;
@@ -320,7 +320,7 @@ final class Receiver {
     }
   }
 
-  private void reportEnd(InboundLink link) {
+  private void announceEnd(InboundLink link) {
     if (link.lastMessageAt != Link.NEVER) {
       var report = link.asReport(link.lastMessageAt);
       reportsToMake.add(() -> lossReporter.linkEnded(report));

@@ -167,7 +167,7 @@ final class ProtocolOutput implements Output {
     private void complete(StreamResult outcome, @Nullable Throwable e) {
       Guard.run(
           () -> result = e == null ? outcome : resultOf(e), ProtocolOutput.this::logUnexpected);
-      Guard.repeat(this::reportEnd, ProtocolOutput.this::logUnexpected);
+      Guard.repeat(this::announceEnd, ProtocolOutput.this::logUnexpected);
     }
 
     private StreamResult resultOf(Throwable e) {
@@ -179,7 +179,7 @@ final class ProtocolOutput implements Output {
       return StreamResult.FAILURE;
     }
 
-    private boolean reportEnd() {
+    private boolean announceEnd() {
       runner.submit(this);
       return false;
     }

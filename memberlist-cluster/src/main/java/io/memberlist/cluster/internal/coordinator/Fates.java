@@ -253,7 +253,7 @@ final class Fates {
     shared.skips().dueTime(time.job, time.due, why);
     adoptedRuns.skipped(time);
     if (time.announced != null) {
-      history.reportEnd(time.announced);
+      history.announceEnd(time.announced);
     }
   }
 

@@ -47,7 +47,7 @@ final class InheritedRuns {
     for (var run : runs) {
       if (!shared.unfinished().holdsBack(run.job())) {
         shared.skips().dueTime(run.job(), run.due(), SkipReason.END_UNKNOWN);
-        history.reportEnd(run);
+        history.announceEnd(run);
       }
     }
   }

@@ -124,7 +124,7 @@ final class RunHistory {
   }
 
   /** Records that a run has ended or is given up, and tells the peers. */
-  void reportEnd(Run run) {
+  void announceEnd(Run run) {
     add(run.end());
     candidates.tell(run.end());
   }

@@ -189,7 +189,7 @@ final class RunStarter {
     standingIn = Math.max(0, standingIn - (time.granted ? 1 : 0));
     pendingRuns.mark(time.job);
     if (!interrupted) {
-      history.reportEnd(run);
+      history.announceEnd(run);
     }
   }
 

@@ -2,8 +2,9 @@
  * Elects the coordinator, and the instance that runs each job. There is one {@code Duty} for the
  * coordinator role, and one for each job that this instance has added. A duty's {@code Line} ranks
  * the candidates, its {@code Succession} decides who holds it, and its {@code DueTimes} and {@code
- * Turns} decide what runs. Instances with the same jobs are in the same order in every line, so one
- * of them holds all duties.
+ * Turns} decide what runs. {@code RunStarter} announces a due time, hands out its turn, and
+ * announces its end. Instances with the same jobs are in the same order in every line, so one of
+ * them holds all duties.
  *
  * <p>{@link io.memberlist.cluster.internal.coordinator.Election} receives the channel's events, and
  * takes all duties through the same steps. Unless a class says otherwise, its use is serialized

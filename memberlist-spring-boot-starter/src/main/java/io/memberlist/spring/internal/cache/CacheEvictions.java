@@ -54,7 +54,7 @@ import org.springframework.core.Ordered;
 
 /**
  * Proxies the cache managers and shared caches, and connects them to the channel of evictions. An
- * eviction goes from {@code CacheCalls} through {@code ChangeSender} to {@link EvictionOutlet}.
+ * eviction goes from {@code CacheCalls} through {@code LocalChanges} to {@link EvictionOutlet}.
  *
  * <p>This class is marked as AOP infrastructure, because an aspect would otherwise fail to proxy
  * it.

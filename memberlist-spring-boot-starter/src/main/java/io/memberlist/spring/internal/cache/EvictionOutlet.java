@@ -2,7 +2,7 @@ package io.memberlist.spring.internal.cache;
 
 import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.EvictionSender;
-import io.memberlist.spring.internal.cache.shared.ChangeSender;
+import io.memberlist.spring.internal.cache.shared.LocalChanges;
 import io.memberlist.spring.internal.events.ClusterEventCounts;
 import io.memberlist.spring.internal.events.ClusterEventCounts.Outcome;
 import io.memberlist.spring.internal.transaction.CommitRepeats;
@@ -13,7 +13,7 @@ import io.memberlist.spring.internal.transaction.HeldEvictions;
  * is at its end, so that the others cannot reload the old value. Within a reactive transaction it
  * is at once, and again after the commit. Thread-safe.
  */
-final class EvictionOutlet implements ChangeSender.Outlet {
+final class EvictionOutlet implements LocalChanges.Outlet {
 
   private final EvictionSender channel;
   private final CommitRepeats repeats = new CommitRepeats(this::sendNow);

@@ -59,7 +59,7 @@ final class JCacheUsers {
   JCacheUsers(SharedCaches caches, ConfigurableListableBeanFactory beans) {
     this.beans = beans;
     for (var cache : caches.named(caches.names())) {
-      for (var each : cache.instances()) {
+      for (var each : cache.stores()) {
         if (Store.of(each) instanceof Store.OfJCache(var store)) {
           managersOfShared.put(cache.name(), store.getCacheManager());
         }

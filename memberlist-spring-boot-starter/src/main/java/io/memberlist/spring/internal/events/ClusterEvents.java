@@ -200,7 +200,8 @@ public final class ClusterEvents
   private String publish(Object event, String target, @Nullable String member) {
     managers.refuseReactiveCaller();
     var prepared = sender().prepare(event, target, member, null);
-    Transactions.afterCommit(inTurn(prepared.send()), prepared.inDoubt(), prepared.commitFailed());
+    Transactions.afterCommit(
+        inEventOrder(prepared.send()), prepared.inDoubt(), prepared.commitFailed());
     return prepared.id();
   }
 
@@ -222,7 +223,7 @@ public final class ClusterEvents
   }
 
   /** Returns what sends an event in its turn. */
-  Runnable inTurn(Runnable send) {
+  Runnable inEventOrder(Runnable send) {
     var known = order;
     return known == null ? send : () -> known.send(send);
   }

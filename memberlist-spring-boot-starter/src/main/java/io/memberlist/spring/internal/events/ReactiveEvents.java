@@ -33,7 +33,7 @@ record ReactiveEvents(ClusterEvents events, String target, @Nullable String memb
       SubscriberTransactions.afterCommit(
           context,
           events.order(),
-          events.inTurn(prepared.send()),
+          events.inEventOrder(prepared.send()),
           prepared.inDoubt(),
           prepared.commitFailed());
       return Mono.just(prepared.id());

@@ -136,7 +136,7 @@ final class GuardedBeans {
       }
     }
     jobs.remove(bean);
-    if (registrar != null && registrar.getScheduler() instanceof CronScheduler scheduler) {
+    if (registrar != null && registrar.getScheduler() instanceof JobScheduler scheduler) {
       scheduler.forgetCancelled();
     }
   }
@@ -171,10 +171,10 @@ final class GuardedBeans {
       return;
     }
     var scheduler = tasks.getScheduler();
-    if (scheduler != null && !(scheduler instanceof CronScheduler)) {
+    if (scheduler != null && !(scheduler instanceof JobScheduler)) {
       jobs.observeWith(tasks);
       tasks.setTaskScheduler(
-          new CronScheduler(scheduler, guardedNames::contains, jobs, jobs::fireOn));
+          new JobScheduler(scheduler, guardedNames::contains, jobs, jobs::fireOn));
     }
   }
 

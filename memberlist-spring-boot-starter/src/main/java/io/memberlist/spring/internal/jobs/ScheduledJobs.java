@@ -57,7 +57,7 @@ final class ScheduledJobs {
 
   private volatile @Nullable JobRunner runner;
   private volatile @Nullable ScheduledTaskRegistrar registrar;
-  private volatile @Nullable CronScheduler scheduler;
+  private volatile @Nullable JobScheduler scheduler;
 
   /** Returns a method's cluster-wide job name: the annotation's name, or else "bean.method". */
   static String name(String beanName, Method method) {
@@ -282,7 +282,7 @@ final class ScheduledJobs {
   }
 
   /** Sets the scheduler for {@link #fire}. */
-  void fireOn(CronScheduler scheduler) {
+  void fireOn(JobScheduler scheduler) {
     this.scheduler = scheduler;
   }
 

@@ -5,9 +5,9 @@
  *
  * <p>{@code RunOnCoordinatorPostProcessor} finds the beans with such methods, and {@code
  * GuardedBeans} proxies them. {@code ScheduledJobs} lists this instance's jobs, and {@code
- * CronScheduler} supplies the due time or period of a call. {@code JobCall} carries that, or a
- * turn, to {@code JobGuard}, which intercepts the call. {@code JobRunner} requests the turn, and
- * {@code JobRun} is one run.
+ * JobScheduler} supplies the due time or period of a call. {@code JobCall} carries that, or a turn,
+ * to {@code JobGuard}, which intercepts the call. {@code JobRunner} requests the turn, and {@code
+ * JobRun} is one run.
  *
  * <p>{@code EarlyProxies} guards beans in a circular reference. {@code ManualRuns} serves {@code
  * runNow}, which the endpoint offers through {@code JobOperations}. {@code DirectCalls} decides

@@ -124,7 +124,7 @@ class UnguardedBeansTest {
 
           context.getBean("job");
 
-          assertThat(own.registrar.getScheduler()).isInstanceOf(CronScheduler.class);
+          assertThat(own.registrar.getScheduler()).isInstanceOf(JobScheduler.class);
         });
   }
 }

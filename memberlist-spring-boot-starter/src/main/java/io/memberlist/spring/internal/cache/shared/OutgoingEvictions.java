@@ -76,7 +76,7 @@ final class OutgoingEvictions {
   /** Returns the value that a local cache holds for a key, or else one that equals none. */
   @Nullable Object valueOf(Object key) {
     var held =
-        cache.instances().stream()
+        cache.stores().stream()
             .map(it -> Stores.peek(it, key))
             .filter(Objects::nonNull)
             .findFirst();

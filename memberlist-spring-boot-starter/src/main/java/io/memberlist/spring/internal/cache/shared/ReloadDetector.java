@@ -119,7 +119,7 @@ public final class ReloadDetector {
   public void dropEarlyEntries() {
     var dropped = new ArrayList<String>();
     for (var cache : caches.named(caches.names())) {
-      cache.instances().forEach(store -> caches.share(cache.name(), store));
+      cache.stores().forEach(store -> caches.share(cache.name(), store));
       cache.incoming().clearRegions();
       if (cache.mayHaveEntries()) {
         keptAtStart.add(cache.name()); // First, because a loader may be found at any time.

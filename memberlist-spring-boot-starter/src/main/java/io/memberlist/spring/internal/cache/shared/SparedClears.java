@@ -21,7 +21,7 @@ final class SparedClears {
   private static final Logger log = LoggerFactory.getLogger("io.memberlist.spring.cluster");
 
   private final SharedCache cache;
-  private final ChangeSender sender;
+  private final LocalChanges sender;
   private final SharedCaches.Host host;
 
   /** Announces the clear that is due on this instance. Null if none is. */
@@ -36,7 +36,7 @@ final class SparedClears {
         catchUp();
       });
 
-  SparedClears(SharedCache cache, ChangeSender sender, SharedCaches.Host host) {
+  SparedClears(SharedCache cache, LocalChanges sender, SharedCaches.Host host) {
     this.sender = sender;
     this.cache = cache;
     this.host = host;

@@ -29,7 +29,7 @@ import org.springframework.scheduling.support.SimpleTriggerContext;
  * expose these, and the current time is no substitute: a job starts late if the scheduler is busy
  * or the process was paused.
  */
-final class CronScheduler implements TaskScheduler {
+final class JobScheduler implements TaskScheduler {
 
   private record Cron(String method, Times times, Executor alike, ScheduledFuture<?> future) {}
 
@@ -62,7 +62,7 @@ final class CronScheduler implements TaskScheduler {
   private final TaskScheduler scheduler;
   private final Predicate<String> isGuarded;
   private final ScheduledJobs jobs;
-  private final Consumer<CronScheduler> inUse;
+  private final Consumer<JobScheduler> inUse;
   private final Queue<Cron> schedules = new ConcurrentLinkedQueue<>();
 
   /**
@@ -70,11 +70,11 @@ final class CronScheduler implements TaskScheduler {
    *
    * @param inUse called whenever a guarded cron task has been scheduled
    */
-  CronScheduler(
+  JobScheduler(
       TaskScheduler scheduler,
       Predicate<String> isGuarded,
       ScheduledJobs jobs,
-      Consumer<CronScheduler> inUse) {
+      Consumer<JobScheduler> inUse) {
     this.jobs = jobs;
     this.inUse = inUse;
     this.scheduler = scheduler;

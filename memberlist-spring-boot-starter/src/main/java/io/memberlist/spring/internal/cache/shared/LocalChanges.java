@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Makes the application's changes to shared caches, and sends the eviction of each once. It sends
  * none for what a received eviction causes. Thread-safe.
  */
-public final class ChangeSender {
+public final class LocalChanges {
 
   /** Where evictions leave for the other members. */
   @FunctionalInterface
@@ -35,7 +35,7 @@ public final class ChangeSender {
 
   private final ScopedValue<Boolean> applying = ScopedValue.newInstance();
 
-  ChangeSender(Outlet outlet, CacheNames excluded) {
+  LocalChanges(Outlet outlet, CacheNames excluded) {
     this.outlet = outlet;
     this.excluded = excluded;
   }
@@ -137,7 +137,7 @@ public final class ChangeSender {
   }
 
   /** Removes entries on this instance only. */
-  void apply(Runnable removal) {
+  void withoutSending(Runnable removal) {
     ScopedValue.where(applying, true).run(removal);
   }
 
