@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -133,7 +134,7 @@ final class JCacheUsers {
   private @Nullable Class<?> classOf(@Nullable Object bean, String name) {
     try {
       return bean != null ? bean.getClass() : BeanClasses.of(beans, name);
-    } catch (RuntimeException | LinkageError _) {
+    } catch (BeansException | TypeNotPresentException | LinkageError _) {
       return null; // The class is absent.
     }
   }
@@ -141,7 +142,7 @@ final class JCacheUsers {
   private Collection<Field> fieldsOf(Class<?> type) {
     try {
       return fields.computeIfAbsent(type, JCacheUsers::findFields);
-    } catch (RuntimeException | LinkageError _) {
+    } catch (IllegalStateException | TypeNotPresentException | LinkageError _) {
       return List.of(); // The class names one that is absent, as optional configurations do.
     }
   }

@@ -2,6 +2,7 @@ package io.memberlist.spring.internal.jobs;
 
 import io.memberlist.cluster.internal.coordinator.Period;
 import java.lang.reflect.Method;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -100,7 +101,7 @@ final class Schedule {
           }
           default -> {}
         }
-      } catch (RuntimeException e) {
+      } catch (IllegalArgumentException | DateTimeException | IndexOutOfBoundsException e) {
         JobGuard.log.debug("Could not read the schedule of another instance", e);
       }
     }

@@ -151,7 +151,7 @@ public final class KeyCodec {
 
   /**
    * Returns a hash of a key for this JVM. Unlike {@code hashCode}, it tells apart keys such as "Aa"
-   * and "BB", or (0, 31) and (1, 0). It never throws.
+   * and "BB", or (0, 31) and (1, 0).
    */
   public static long fingerprint(Object key) {
     try {

@@ -150,7 +150,7 @@ public interface Store {
     private @Nullable Object unwrap(List<Class<?>> library) {
       try {
         return library.isEmpty() ? null : cache.unwrap(library.getFirst());
-      } catch (RuntimeException _) {
+      } catch (IllegalArgumentException _) {
         return null; // It is of another provider.
       }
     }
