@@ -123,7 +123,7 @@ class JCacheUsersTest {
       return new Consumer<>() {
         @Override
         public void accept(String cache) {
-          Optional.of(stores.getObject().getCache(cache)).ifPresent(Cache::clear);
+          Optional.ofNullable(stores.getObject().getCache(cache)).ifPresent(Cache::clear);
         }
       };
     }

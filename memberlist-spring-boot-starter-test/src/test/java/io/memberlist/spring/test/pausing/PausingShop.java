@@ -144,6 +144,6 @@ class PausingShop {
 
   @Bean
   ApplicationRunner fill(CacheManager caches) {
-    return arguments -> caches.getCache("countries").put("NZ", "New Zealand");
+    return arguments -> caches.getCache("countries").get("NZ", () -> "New Zealand");
   }
 }

@@ -22,6 +22,7 @@ import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,7 @@ final class Candidacy {
 
   private static final Duration BRIEFLY = Duration.ofSeconds(1);
 
+  private final BooleanSupplier keptOut;
   private final NodeCoordinator bean;
   private final Memberlist node;
   private final MemberlistCoordinatorProperties properties;
@@ -60,6 +62,7 @@ final class Candidacy {
     this.bean = bean;
     this.node = node;
     this.properties = properties;
+    keptOut = state::isKeptOutByKey;
     instances = new TaggedInstances(node, tags, state, context);
     this.context = context;
     sole = SoleInstance.in(context.getEnvironment());
@@ -174,7 +177,7 @@ final class Candidacy {
   void finishCalls() {
     if (context.isClosed() && NonWebApplication.isPresentIn(context)) {
       runner.manualRuns().awaitDelivery();
-      if (properties.getMinMembers() == 1) {
+      if (properties.getMinMembers() == 1 && !keptOut.getAsBoolean()) {
         runner.makeLastCalls();
       }
     }

@@ -164,7 +164,7 @@ final class JobScheduler implements TaskScheduler {
     var future =
         schedule.apply(
             routed.running(() -> new Due(method, task, alike, null, own, List.of()).run()));
-    return period.equals(Period.NONE)
+    return period.equals(Period.NONE) || future == null // A stub of a scheduler returns none.
         ? new WatchedFuture<>(future, scheduled.cancelled())
         : jobs.repeating.watch(task, future, scheduled.cancelled());
   }

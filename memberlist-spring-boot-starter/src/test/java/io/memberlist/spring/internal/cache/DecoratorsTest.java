@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -208,6 +210,30 @@ class DecoratorsTest {
           }
           var counts = context.getBean(ClusterEvents.class).counts();
           assertThat(counts.get(ClusterEventCounts.Outcome.PUBLISHED)).isEqualTo(2);
+        });
+  }
+
+  @Test
+  void aDecoratorThatItsManagerKeepsForATenantGetsEvictionsAfterAnotherWasUsed() {
+    var tenant = new AtomicReference<>("none");
+    var decorators = new ConcurrentHashMap<String, Cache>();
+    withDefault(() ->
+            new Tracing() {
+              @Override
+              public Cache getCache(String name) {
+                return decorators.computeIfAbsent(tenant.get() + name, _ -> super.getCache(name));
+              }
+            })
+        .withPropertyValues(LOCAL + "first")
+        .run(context -> {
+          for (var each : List.of("acme", "beta", "gamma")) {
+            tenant.set(each);
+            cache(context, "first", "users").get("ann");
+          }
+
+          Evictions.receive(context, Evictions.ofText("users", "ann"));
+
+          assertThat(evicted).hasSize(3);
         });
   }
 

@@ -92,6 +92,20 @@ class OtherKeyTest {
   }
 
   @Test
+  void norDoesItMakeItsWaitingCallsAsItStops() {
+    Replicas.named("seed")
+        .withPropertyValues(key(1))
+        .run(seed ->
+            outdated(seed, "1h")
+                .run(context -> {
+                  await(context.getBean(JoinBoard.class)::isKeptOutByKey);
+                  context.getBean(Billing.class).bill();
+                }));
+
+    assertThat(ran).isEmpty();
+  }
+
+  @Test
   void aReplicaWhoseNameIsTakenStillRunsItsJobs() {
     Replicas.named("outdated")
         .withPropertyValues(key(2))

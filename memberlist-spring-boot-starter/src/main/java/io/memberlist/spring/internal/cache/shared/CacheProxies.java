@@ -93,10 +93,17 @@ final class CacheProxies {
     }
     var calls = new CacheCalls(caches, name, cache);
     if (latest.put(name, new Proxied(cache, calls)) instanceof Proxied(var _, var before)
-        && Stores.areTwins(before.store(), calls.store())) {
+        && Stores.areTwins(before.store(), calls.store())
+        && !isKeptByManager(name, calls.store())) {
       calls.shared().forget(before.store()); // Or each hit would add to the work of an eviction.
     }
     return calls;
+  }
+
+  /** A manager that returns the same decorator again may have one for each tenant. */
+  @SuppressWarnings("ReferenceEquality")
+  private boolean isKeptByManager(String name, Cache store) {
+    return caches.managers().cachesNamed(name).stream().anyMatch(each -> each == store);
   }
 
   /**

@@ -74,7 +74,10 @@ public final class ReloadDetector {
     }
   }
 
-  /** Returns the caches that reload here, and for which other members may have no annotation. */
+  /**
+   * Returns the caches that reload here. Even an instance may lack the annotation, as a worker
+   * does.
+   */
   List<Reloading> news() {
     return caches.named(caches.known()).stream()
         .filter(this::isNews)
@@ -83,9 +86,7 @@ public final class ReloadDetector {
   }
 
   private boolean isNews(SharedCache cache) {
-    return cache.filling().here().reloads()
-        && caches.selects(cache.name())
-        && !(caches.sharesAllLocal() && annotated.contains(cache.name()));
+    return cache.filling().here().reloads() && caches.selects(cache.name());
   }
 
   private static Reloading noticeOf(SharedCache cache) {
