@@ -69,7 +69,8 @@ final class Fingerprints {
       ofObject(value, shape)
           .forEach((inner, hash) ->
               hashes.merge(within(name, inner), hash * (2 * place + 1), Long::sum));
-    } else if (!shape.layout().isCustom()) { // Any other collection may load itself.
+    } else if (Shape.isOfPlatform(value.getClass()) || !shape.layout().isCustom()) {
+      // Any other may load itself. Jackson's module for Hibernate has a say in all collections.
       boolean ordered = value instanceof List || value instanceof Object[];
       int position = 0;
       for (var each : elements) {
