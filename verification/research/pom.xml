@@ -108,6 +108,13 @@
       <artifactId>infinispan-spring-embedded</artifactId>
       <version>${infinispan-spring.version}</version>
       <scope>test</scope>
+      <!-- Spring Boot would replace its version with that of Infinispan's core. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.infinispan</groupId>
+          <artifactId>infinispan-spring-common</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.infinispan</groupId>

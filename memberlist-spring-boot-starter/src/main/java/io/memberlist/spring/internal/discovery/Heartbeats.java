@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -59,8 +60,8 @@ final class Heartbeats
   private volatile long sequence;
   private volatile boolean hasListener;
 
-  /** The instances at the last heartbeat. Confined to the timer's thread. */
-  private Map<String, List<MemberlistServiceInstance>> lastPublished = Map.of();
+  /** The instances at the last heartbeat, or null if the next check must publish in any case. */
+  private volatile @Nullable Map<String, List<MemberlistServiceInstance>> lastPublished = Map.of();
 
   /**
    * The value of the last heartbeat. Spring Cloud takes a repeated value to mean that nothing has
@@ -111,6 +112,7 @@ final class Heartbeats
       Function<BeanFactory, ApplicationListener<HeartbeatEvent>> listener) {
     context.addApplicationListener(listener.apply(context));
     hasListener = true;
+    lastPublished = null; // It may have seen an instance that is gone by the next check.
     scheduleChecks();
   }
 
