@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.memberlist.Config;
 import io.memberlist.Memberlist;
-import io.memberlist.spring.internal.node.access.FeatureNode;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -59,8 +58,7 @@ class CachesWithoutSpringTxTest {
                     Set.of(),
                     () -> List.of(event -> ""),
                     () -> context.getBeanProvider(CacheManager.class)));
-        context.registerBean(
-            FeatureNode.class, () -> new FeatureNode(Memberlist.of(Config.local().build())));
+        context.registerBean(Memberlist.class, () -> Memberlist.of(Config.local().build()));
         context.register(Prices.class, CaffeineCacheManager.class);
         context.refresh();
         var prices = context.getBean(Prices.class);

@@ -10,7 +10,6 @@ import io.memberlist.cluster.internal.eviction.Eviction;
 import io.memberlist.cluster.internal.eviction.EvictionSender;
 import io.memberlist.cluster.internal.eviction.KeyText;
 import io.memberlist.spring.internal.cache.shared.LiveCaches;
-import io.memberlist.spring.internal.node.access.FeatureNode;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -48,8 +47,7 @@ public final class Evictions {
             () -> managersOf(context),
             outbox);
     context.registerBean(CacheEvictions.class, () -> evictions);
-    context.registerBean(
-        FeatureNode.class, () -> new FeatureNode(Memberlist.of(Config.local().build())));
+    context.registerBean(Memberlist.class, () -> Memberlist.of(Config.local().build()));
   }
 
   /** Returns the managers that injection finds, which omits the targets of scoped proxies. */

@@ -26,8 +26,8 @@ public final class FeatureNode {
 
   /** Returns the node for a feature that has nothing to do unless a node can start. */
   public static Optional<Memberlist> startableIn(BeanFactory beans) {
-    return Optional.ofNullable(beans.getBeanProvider(FeatureNode.class).getIfAvailable())
-        .flatMap(FeatureNode::startable);
+    return Optional.ofNullable(beans.getBeanProvider(Memberlist.class).getIfUnique())
+        .filter(node -> !MockedNodes.isMock(node));
   }
 
   public Optional<Memberlist> startable() {
