@@ -89,7 +89,7 @@ class GrowthTest {
     }
   }
 
-  @ClusterEvent("imported")
+  @ClusterEvent("rows-imported")
   public static class Imported {
     public List<Change> list;
     public Change[] array;
@@ -102,7 +102,7 @@ class GrowthTest {
 
   record Change(long id, Object value) {}
 
-  @ClusterEvent("paid")
+  @ClusterEvent("growth-paid")
   record Paid(long order) {}
 
   static class Listening {

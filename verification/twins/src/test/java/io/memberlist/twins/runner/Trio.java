@@ -39,7 +39,9 @@ public final class Trio implements AutoCloseable {
     var seed = deployment.instances.getFirst().node;
     var key = seed.memberlist().keyring().orElseThrow().keys().getFirst();
     var config = Config.lan().withImprovements().name(name).secretKey(key).build();
-    deployment.time.cluster.add(config).memberlist().join(List.of(seed.name()));
+    var member = deployment.time.cluster.add(config).memberlist();
+    member.start();
+    member.join(List.of(seed.name()));
   }
 
   /** Runs the code, and lets its messages arrive. */
