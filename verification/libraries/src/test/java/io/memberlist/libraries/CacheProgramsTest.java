@@ -741,6 +741,15 @@ class CacheProgramsTest {
               t.each(3, i -> t.reactively(i, "ann"));
             }),
         right(
+            "the same on a worker, which never gets a request",
+            new Outcome(4, 0, 0),
+            t -> {
+              t.each(2, i -> t.reactively(i + 1, "ann"));
+              t.revoke("ann");
+              t.each(1, _ -> t.scheduled(0, () -> t.cache(0, "users").clear()));
+              t.each(2, i -> t.reactively(i + 1, "ann"));
+            }),
+        right(
             "a migration that clears copies in the startup",
             new Outcome(4, 0, 0),
             t -> {
@@ -810,10 +819,13 @@ class CacheProgramsTest {
         trio.on(instance).prices().byId("rate", () -> new Rate(trio.shop.loads.incrementAndGet())));
   }
 
+  /** {@code -Dcache.kinds} is a regular expression that selects kinds, for mutation testing. */
   static Stream<Arguments> programsInEachKind() {
+    var selected = System.getProperty("cache.kinds", ".*");
+    var kinds = Stream.of(Kind.values()).filter(kind -> kind.name().matches(selected)).toList();
     return Stream.of(programs(), programsWithACrash(), programsThatClear())
         .flatMap(Function.identity())
-        .flatMap(it -> Stream.of(Kind.values()).map(kind -> Arguments.of(it, kind)));
+        .flatMap(it -> kinds.stream().map(kind -> Arguments.of(it, kind)));
   }
 
   @ParameterizedTest(name = "{0}, {1}")

@@ -106,6 +106,12 @@ public final class LocalChanges {
     send(new Eviction(cache, null));
   }
 
+  void sendClearOfCopies(String cache) {
+    if (!excluded.contains(cache)) {
+      send(Reset.ofCopiesIn(cache));
+    }
+  }
+
   /** Sends an eviction for a change that has been made here. */
   public void send(Eviction eviction) {
     send(eviction, false);

@@ -6,6 +6,7 @@ import io.memberlist.spring.internal.cache.keys.KeyCodec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A clear of all caches of a manager, including those that only other instances have created.
@@ -17,6 +18,19 @@ record Reset(String manager, ClearKind kind, Collection<String> skipped) {
 
   /** The kind of the first part if tables are spared. */
   private static final String ONLY_COPIES = "copies";
+
+  /** Takes the place of a manager's name in a clear of one cache, so that no manager matches. */
+  private static final KeyText ONE_CACHE = new KeyText("cache", "&");
+
+  /** Returns the clear of a cache for those instances on which it is known to hold copies. */
+  static Eviction ofCopiesIn(String cache) {
+    return Eviction.reset(List.of(ONE_CACHE, new KeyText("", cache)));
+  }
+
+  /** Returns the name that {@link #ofCopiesIn} was given, or null for the scope of a manager. */
+  static @Nullable String cacheOf(List<KeyText> scope) {
+    return scope.getFirst().equals(ONE_CACHE) ? scope.getLast().text() : null;
+  }
 
   static Reset of(List<KeyText> scope) {
     var first = scope.getFirst();

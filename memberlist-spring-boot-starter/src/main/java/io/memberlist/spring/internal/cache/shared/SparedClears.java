@@ -30,11 +30,7 @@ final class SparedClears {
   private final AtomicBoolean dueOnOthers = new AtomicBoolean();
 
   /** A clear becomes due only when its transaction ends, or the others would load old rows. */
-  private final HeldEvictions untilCommit =
-      new HeldEvictions(_ -> {
-        dueOnOthers.set(true);
-        catchUp();
-      });
+  private final HeldEvictions untilCommit = new HeldEvictions(_ -> becomeDueOnOthers());
 
   SparedClears(SharedCache cache, LocalChanges sender, SharedCaches.Host host) {
     this.sender = sender;
@@ -68,6 +64,15 @@ final class SparedClears {
    */
   void spareOthers(boolean deferred) {
     untilCommit.send(new Eviction(cache.name(), null), deferred);
+  }
+
+  /** Another instance may know of its copies, while this one, such as a worker, never will. */
+  private void becomeDueOnOthers() {
+    if (!cache.holdsCopies()) {
+      sender.sendClearOfCopies(cache.name());
+    }
+    dueOnOthers.set(true);
+    catchUp();
   }
 
   /** Makes the clears that are due, if the cache has turned out to hold copies. */
