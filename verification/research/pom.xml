@@ -122,6 +122,13 @@
       <version>${infinispan-spring.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Without Infinispan's annotations, the compiler warns of each use in its classes. -->
+    <dependency>
+      <groupId>org.infinispan</groupId>
+      <artifactId>infinispan-component-annotations</artifactId>
+      <version>${infinispan-spring.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

@@ -1,7 +1,5 @@
 package io.memberlist.cluster.internal.eviction;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -96,8 +94,9 @@ sealed interface CacheMessage {
   String cache();
 
   default byte[] encode() {
-    var bytes = new ByteArrayOutputStream(64);
-    try (var out = new DataOutputStream(bytes)) {
+    var bytes = new Unlocked.Output();
+    var out = new DataOutputStream(bytes);
+    try {
       out.writeByte(
           switch (this) {
             case Evict(_, var eviction) when eviction.key() == null ->
@@ -143,7 +142,7 @@ sealed interface CacheMessage {
    * which is safe whatever that type was meant to evict.
    */
   static CacheMessage decode(byte[] message) throws IOException {
-    var in = new DataInputStream(new ByteArrayInputStream(message));
+    var in = new DataInputStream(new Unlocked.Input(message));
     byte type = in.readByte();
     var id = new Id(in.readLong(), in.readLong());
     var cache = in.readUTF();

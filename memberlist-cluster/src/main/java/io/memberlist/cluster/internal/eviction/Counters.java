@@ -4,7 +4,7 @@ import io.memberlist.cluster.internal.eviction.CacheMessage.Id;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * Remembers the last eviction per sender and cache that this node has received, or has learned of
@@ -30,14 +30,13 @@ final class Counters {
    */
   private static final int MOST_SOURCES = 50_000;
 
-  private final Map<Source, Last> oldestFirst = new LinkedHashMap<>();
+  private final SequencedMap<Source, Last> oldestFirst = new LinkedHashMap<>();
 
   void add(Last last) {
     var source = new Source(last.sender, last.id.run(), last.cache);
-    oldestFirst.remove(source);
-    oldestFirst.put(source, last);
+    oldestFirst.putLast(source, last);
     if (oldestFirst.size() > MOST_SOURCES) {
-      oldestFirst.remove(oldestFirst.keySet().iterator().next());
+      oldestFirst.pollFirstEntry();
     }
   }
 

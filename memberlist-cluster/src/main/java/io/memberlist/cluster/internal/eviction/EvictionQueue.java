@@ -31,21 +31,31 @@ final class EvictionQueue {
     this.searches = new Debouncer<>(channel, Duration.ZERO, BETWEEN_SEARCHES, this::search);
   }
 
-  /** Applies an eviction after the earlier ones, and then calls {@code applied}. */
-  void add(Eviction eviction, Runnable applied) {
+  /**
+   * Removes a key after the earlier evictions. Returns false for a clear, and for a key that needs
+   * a search, both of which belong to {@link #add}.
+   */
+  boolean evictAtOnce(Eviction eviction) {
     var key = eviction.key();
-    if (key == null && due != null && due.cache.equals(eviction.cache())) {
-      due.applied.add(applied);
-      return;
+    if (key == null) {
+      return false;
     }
-    try {
-      clearIfDue();
-    } finally {
-      if (key == null) {
+    clearIfDue();
+    return local.evict(eviction.cache(), key, eviction.digest());
+  }
+
+  /** Applies a clear or searches for a key, and then calls {@code applied}. */
+  void add(Eviction eviction, Runnable applied) {
+    if (eviction.key() instanceof KeyText key) {
+      searches.add(eviction.cache(), new Search(key, applied));
+    } else if (due != null && due.cache.equals(eviction.cache())) {
+      due.applied.add(applied);
+    } else {
+      try {
+        clearIfDue();
+      } finally {
         due = new Clear(eviction.cache(), new ArrayList<>(List.of(applied)));
         channel.execute(this::clearIfDue);
-      } else {
-        evict(eviction, key, applied);
       }
     }
   }
@@ -65,20 +75,6 @@ final class EvictionQueue {
       } finally {
         clear.applied.forEach(Runnable::run);
       }
-    }
-  }
-
-  private void evict(Eviction eviction, KeyText key, Runnable applied) {
-    boolean found = true;
-    try {
-      found = local.evict(eviction.cache(), key, eviction.digest());
-    } finally {
-      if (found) {
-        applied.run();
-      }
-    }
-    if (!found) {
-      searches.add(eviction.cache(), new Search(key, applied));
     }
   }
 

@@ -13,7 +13,7 @@ public record KeyText(String kind, String text) {
 
   /** Returns a composite key. */
   public static KeyText of(String kind, List<KeyText> parts) {
-    var text = new StringBuilder();
+    var text = new StringBuilder(64);
     for (var part : parts) {
       text.append(part.kind).append(':').append(part.text.length()).append(':').append(part.text);
     }

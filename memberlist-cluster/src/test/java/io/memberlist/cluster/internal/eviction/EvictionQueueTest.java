@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Four caches, each filled from the one before as soon as it has lost its entry. */
@@ -25,12 +26,17 @@ class EvictionQueueTest implements LocalCaches {
     try (var cluster = VirtualCluster.of(1).nodes(1).started()) {
       var channel = cluster.nodes().get(0).memberlist().channel("test", ChannelHandler.NONE);
       var queue = new EvictionQueue(channel, this);
+      Consumer<Eviction> apply =
+          eviction -> {
+            if (!queue.evictAtOnce(eviction)) {
+              queue.add(eviction, () -> {});
+            }
+          };
       for (int seed = 0; seed < 2_000; seed++) {
         var burst = burst(new Random(seed));
-        channel.execute(() -> burst.subList(0, 3).forEach(it -> queue.add(it, () -> {})));
+        channel.execute(() -> burst.subList(0, 3).forEach(apply));
         channel.execute(() -> database++);
-        channel.execute(
-            () -> burst.subList(3, burst.size()).forEach(it -> queue.add(it, () -> {})));
+        channel.execute(() -> burst.subList(3, burst.size()).forEach(apply));
         cluster.advance(Duration.ofSeconds(2));
 
         assertThat(cached).as("seed %d: %s", seed, burst).containsOnly(database);

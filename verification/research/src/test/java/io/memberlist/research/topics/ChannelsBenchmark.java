@@ -259,7 +259,7 @@ class ChannelsBenchmark {
   }
 
   private void evictions() throws Exception {
-    var warmUp = System.getProperty("channels.warmUp", "20");
+    var warmUp = System.getProperty("channels.warmUp", "30");
     var results =
         Comparison.run(
             List.of(SharedCache.values()),

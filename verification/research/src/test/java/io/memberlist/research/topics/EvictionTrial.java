@@ -36,7 +36,7 @@ final class EvictionTrial {
   /** An entry that nobody evicts. It shows that no cache is cleared in place of the evictions. */
   private static final long UNTOUCHED = -1;
 
-  private static final int ROUNDS = 2;
+  private static final int ROUNDS = 5;
 
   private final List<Instance> instances;
   private final int batch;

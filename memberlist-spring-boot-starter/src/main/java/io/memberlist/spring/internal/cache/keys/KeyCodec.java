@@ -4,7 +4,6 @@ import io.memberlist.cluster.internal.eviction.KeyText;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.BeanUtils;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.convert.support.DefaultConversionService;
@@ -70,13 +68,23 @@ public final class KeyCodec {
   /** The field with a {@code SimpleKey}'s arguments, which has no accessor. */
   private static final Field ARGUMENTS = field(SimpleKey.class, "params");
 
-  private static final ClassValue<List<Field>> COMPONENTS =
+  /** A record's fields and its canonical constructor. */
+  private record Components(List<Field> fields, Constructor<?> constructor) {}
+
+  private static final ClassValue<Components> COMPONENTS =
       new ClassValue<>() {
         @Override
-        protected List<Field> computeValue(Class<?> type) {
-          return Arrays.stream(type.getRecordComponents())
-              .map(component -> field(type, component.getName()))
-              .toList();
+        protected Components computeValue(Class<?> type) {
+          var fields =
+              Arrays.stream(type.getRecordComponents())
+                  .map(component -> field(type, component.getName()))
+                  .toList();
+          var parameters = fields.stream().map(Field::getType).toArray(Class<?>[]::new);
+          try {
+            return new Components(fields, ReflectionUtils.accessibleConstructor(type, parameters));
+          } catch (NoSuchMethodException e) {
+            throw new IllegalArgumentException(e);
+          }
         }
       };
 
@@ -85,7 +93,6 @@ public final class KeyCodec {
   /** Encodes a key, or returns null if it is too long or would not decode to an equal key. */
   public @Nullable KeyText write(Object key) {
     try {
-      learn(key);
       var text = write(key, 0);
       return text.text().length() <= LONGEST_TEXT && key.equals(read(text)) ? text : null;
     } catch (RuntimeException | Error _) {
@@ -93,7 +100,7 @@ public final class KeyCodec {
     }
   }
 
-  private static KeyText write(@Nullable Object key, int depth) {
+  private KeyText write(@Nullable Object key, int depth) {
     checkDepth(depth);
     if (key == null) {
       return new KeyText("null", "");
@@ -104,10 +111,12 @@ public final class KeyCodec {
     }
     var parts = new ArrayList<KeyText>();
     if (key instanceof Enum<?> constant) {
-      parts.add(new KeyText(KeyTypes.hash(constant.getDeclaringClass()), constant.name()));
-      parts.add(new KeyText("", KeyTypes.fullHash(constant.getDeclaringClass())));
+      var hashes = types.add(constant.getDeclaringClass());
+      parts.add(new KeyText(hashes.simple(), constant.name()));
+      parts.add(new KeyText("", hashes.full()));
     } else if (key instanceof Record) {
-      parts.add(new KeyText(KeyTypes.hash(key.getClass()), KeyTypes.fullHash(key.getClass())));
+      var hashes = types.add(key.getClass());
+      parts.add(new KeyText(hashes.simple(), hashes.full()));
     }
     for (var part : parts(key)) {
       parts.add(write(part, depth + 1));
@@ -136,7 +145,9 @@ public final class KeyCodec {
       case SimpleKey _ -> parts(Objects.requireNonNull(ReflectionUtils.getField(ARGUMENTS, key)));
       case Record _ -> {
         var values = new ArrayList<@Nullable Object>();
-        COMPONENTS.get(key.getClass()).forEach(f -> values.add(ReflectionUtils.getField(f, key)));
+        for (var field : COMPONENTS.get(key.getClass()).fields) {
+          values.add(ReflectionUtils.getField(field, key));
+        }
         yield values;
       }
       case List<?> _, Set<?> _ -> (Collection<?>) key;
@@ -244,7 +255,9 @@ public final class KeyCodec {
   }
 
   private @Nullable Object[] values(List<KeyText> parts, int depth) {
-    return parts.stream().map(part -> read(part, depth + 1)).toArray();
+    var values = new @Nullable Object[parts.size()];
+    Arrays.setAll(values, i -> read(parts.get(i), depth + 1));
+    return values;
   }
 
   private static Object array(Class<?> element, @Nullable Object[] values) {
@@ -277,21 +290,17 @@ public final class KeyCodec {
 
   private Object record(List<KeyText> parts, int depth) {
     var type = types.find(parts.get(0).kind(), parts.get(0).text());
-    var parameters =
-        Arrays.stream(type.getRecordComponents())
-            .map(RecordComponent::getType)
-            .toArray(Class<?>[]::new);
+    var components = COMPONENTS.get(type);
     var values = values(parts.subList(1, parts.size()), depth);
-    if (values.length != parameters.length) {
+    if (values.length != components.fields.size()) {
       throw new IllegalArgumentException(type.getName() + " has other components on the sender");
     }
     for (int i = 0; i < values.length; i++) {
-      values[i] = asDeclared(values[i], COMPONENTS.get(type).get(i));
+      values[i] = asDeclared(values[i], components.fields.get(i));
     }
     try {
-      Constructor<?> canonical = ReflectionUtils.accessibleConstructor(type, parameters);
-      return BeanUtils.instantiateClass(canonical, values);
-    } catch (NoSuchMethodException e) {
+      return components.constructor.newInstance(values);
+    } catch (ReflectiveOperationException e) {
       throw new IllegalArgumentException(e);
     }
   }

@@ -22,8 +22,11 @@ import java.util.Currency;
 import java.util.Date;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
@@ -86,6 +89,20 @@ public final class PlainKeys {
     KINDS.add(date("millis", Date.class, Date::new));
   }
 
+  private static final Map<String, Kind<?>> BY_NAME =
+      KINDS.stream().collect(Collectors.toMap(Kind::name, kind -> kind));
+
+  private static final ClassValue<Integer> INDEX =
+      new ClassValue<>() {
+        @Override
+        protected Integer computeValue(Class<?> type) {
+          return IntStream.range(0, KINDS.size())
+              .filter(i -> KINDS.get(i).type.isAssignableFrom(type))
+              .findFirst()
+              .orElse(-1);
+        }
+      };
+
   private PlainKeys() {}
 
   private static <T extends Date> Kind<T> date(String name, Class<T> type, Function<Long, T> of) {
@@ -95,12 +112,9 @@ public final class PlainKeys {
 
   /** Encodes a key, or returns null if its type is not in {@code KINDS}. */
   public static @Nullable KeyText write(Object key) {
-    for (var kind : KINDS) {
-      if (kind.type.isInstance(key)) {
-        return kind.write(key);
-      }
-    }
-    return null;
+    // An index, because a kind would let a class of the JDK keep this class loader alive.
+    int index = INDEX.get(key.getClass());
+    return index < 0 ? null : KINDS.get(index).write(key);
   }
 
   /**
@@ -108,12 +122,11 @@ public final class PlainKeys {
    * malformed.
    */
   public static Object read(KeyText key) {
-    for (var kind : KINDS) {
-      if (kind.name.equals(key.kind())) {
-        return kind.reader.apply(key.text());
-      }
+    var kind = BY_NAME.get(key.kind());
+    if (kind == null) {
+      throw new IllegalArgumentException("unknown kind of key");
     }
-    throw new IllegalArgumentException("unknown kind of key");
+    return kind.reader.apply(key.text());
   }
 
   /** The {@code java.sql} key types, kept separate because a jlink runtime may lack them. */

@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.cache.shared;
 
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -15,12 +16,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecentEvictions {
 
-  /** For all caches of an instance together. */
-  static final int MOST = 16_384;
+  /** An instance remembers at least this many keys for all its caches, and at most twice that. */
+  static final int GENERATION = 8_192;
 
-  /** The evicted keys of all lists of one instance. It is also their lock. */
+  /**
+   * The evicted keys of all lists of one instance. It is also their lock. It forgets a generation
+   * at a time, which costs far less than keeping the keys in order.
+   */
   static final class Room {
-    private final LinkedHashMap<Slot, Last> oldestFirst = new LinkedHashMap<>();
+    private Map<Slot, Last> young = new HashMap<>();
+    private Map<Slot, Last> old = Map.of();
+
+    private void add(Slot slot, Last last) {
+      young.merge(slot, last, Last::and);
+      if (young.size() >= GENERATION) {
+        old.forEach((each, its) -> each.list.forgotten = each.list.forgotten.and(its));
+        old = young;
+        young = HashMap.newHashMap(GENERATION);
+      }
+    }
+
+    private Last lastOf(Slot slot) {
+      return young.getOrDefault(slot, Last.NONE).and(old.getOrDefault(slot, Last.NONE));
+    }
   }
 
   private record Slot(RecentEvictions list, int keyHash) {}
@@ -68,14 +86,8 @@ final class RecentEvictions {
       var last = new Last(moment.incrementAndGet(), excuse, 0);
       if (slot == null) {
         ofAllKeys = last.and(ofAllKeys);
-        return;
-      }
-      var all = room.oldestFirst;
-      all.putLast(slot, last.and(all.getOrDefault(slot, Last.NONE)));
-      if (all.size() > MOST) {
-        var oldest = all.pollFirstEntry();
-        var list = oldest.getKey().list;
-        list.forgotten = list.forgotten.and(oldest.getValue());
+      } else {
+        room.add(slot, last);
       }
     }
   }
@@ -89,7 +101,7 @@ final class RecentEvictions {
     Last unknown;
     var slot = new Slot(this, key.hashCode());
     synchronized (room) {
-      known = ofAllKeys.and(room.oldestFirst.getOrDefault(slot, Last.NONE));
+      known = ofAllKeys.and(room.lastOf(slot));
       unknown = forgotten;
     }
     if (known.isAfter(start, shown)) {

@@ -149,14 +149,13 @@ final class UnansweredMisses {
    * Returns whether one could have.
    */
   boolean supersede(long fingerprint) {
-    long now = clock.getAsLong();
     long caller = CodeRun.id();
     boolean open = false;
     var bucket = bucketOf(fingerprint);
     synchronized (bucket) {
       for (var miss : bucket) {
         if (miss.fingerprint == fingerprint && miss.cache() == this && miss.owner == caller) {
-          open |= !miss.superseded && miss.age(now) <= ANSWER_NANOS;
+          open |= !miss.superseded && miss.age(clock.getAsLong()) <= ANSWER_NANOS;
           miss.superseded = true;
         }
       }

@@ -39,8 +39,7 @@ public final class CacheManagers {
   public static final String ALL = "";
 
   /** All managers, held weakly because a scoped manager ends with its request or session. */
-  private final Set<CacheManager> all =
-      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+  private final WeakSet<CacheManager> all = new WeakSet<>();
 
   private final Map<CacheManager, String> beanNames =
       Collections.synchronizedMap(new WeakHashMap<>());
@@ -122,7 +121,7 @@ public final class CacheManagers {
   }
 
   public List<CacheManager> all() {
-    return List.copyOf(all);
+    return all.toList();
   }
 
   /**

@@ -69,11 +69,11 @@ class KeyHistoryTest {
   void aSlowLoadOutlastsEvictionsOfOtherKeysUntilItsOwnMayBeForgotten() {
     long start = history.moment();
     for (int round = 0; round < 50; round++) {
-      IntStream.range(0, RecentEvictions.MOST).forEach(key -> evict(key, 0));
+      IntStream.range(1, RecentEvictions.GENERATION).forEach(key -> evict(key, 0));
     }
     assertThat(isOutdated(start, "tea")).isFalse();
 
-    evict("one more", 0);
+    IntStream.rangeClosed(0, RecentEvictions.GENERATION).forEach(key -> evict("more " + key, 0));
 
     assertThat(isOutdated(start, "tea")).isTrue();
     assertThat(history.forgotten()).isOne();
