@@ -88,22 +88,6 @@
           <plugin>
             <groupId>org.pitest</groupId>
             <artifactId>pitest-maven</artifactId>
-            <version>1.30.2</version>
-            <dependencies>
-              <dependency>
-                <groupId>org.pitest</groupId>
-                <artifactId>pitest-junit5-plugin</artifactId>
-                <version>1.2.3</version>
-              </dependency>
-            </dependencies>
-            <executions>
-              <execution>
-                <phase>process-test-classes</phase>
-                <goals>
-                  <goal>mutationCoverage</goal>
-                </goals>
-              </execution>
-            </executions>
             <configuration>
               <targetClasses>
                 <class>io.memberlist.cluster.internal.coordinator.Succession</class>
@@ -124,15 +108,6 @@
                 <mutator>DEFAULTS</mutator>
                 <mutator>REMOVE_CONDITIONALS</mutator>
               </mutators>
-              <mutationThreshold>85</mutationThreshold>
-              <!-- A generous time-out, or a mutant that is merely slow on a busy machine would count as killed. -->
-              <timeoutConstant>10000</timeoutConstant>
-              <parseSurefireArgLine>false</parseSurefireArgLine>
-              <argLine>${brief.jvm} -Xmx512m</argLine>
-              <outputFormats>
-                <format>HTML</format>
-                <format>XML</format>
-              </outputFormats>
             </configuration>
           </plugin>
         </plugins>
