@@ -750,6 +750,16 @@ class CacheProgramsTest {
               t.each(2, i -> t.reactively(i + 1, "ann"));
             }),
         right(
+            "the same before the first miss in a cache that was warmed",
+            new Outcome(2, 0, 0),
+            t -> {
+              t.each(1, _ -> t.cache(1, "users").put("ann", t.row("ann")));
+              t.revoke("ann");
+              t.each(1, _ -> t.scheduled(0, () -> t.cache(0, "users").clear()));
+              t.each(1, _ -> t.reactively(1, "bob"));
+              t.each(1, _ -> t.reactively(1, "ann"));
+            }),
+        right(
             "a migration that clears copies in the startup",
             new Outcome(4, 0, 0),
             t -> {

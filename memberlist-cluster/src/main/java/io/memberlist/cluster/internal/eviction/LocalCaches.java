@@ -18,8 +18,12 @@ public interface LocalCaches {
     return names().contains(cache);
   }
 
-  /** Returns the caches that another instance's {@link Eviction#reset} clears here. */
-  default List<String> resetBy(List<KeyText> scope) {
+  /**
+   * Returns the caches that another member's {@link Eviction#reset} clears here.
+   *
+   * @param ofInstance whether that member runs the same application
+   */
+  default List<String> resetBy(List<KeyText> scope, boolean ofInstance) {
     return List.of();
   }
 

@@ -22,7 +22,7 @@ record Reset(String manager, ClearKind kind, Collection<String> skipped) {
   /** Takes the place of a manager's name in a clear of one cache, so that no manager matches. */
   private static final KeyText ONE_CACHE = new KeyText("cache", "&");
 
-  /** Returns the clear of a cache for those instances on which it is known to hold copies. */
+  /** Returns a clear of one cache that each receiver spares for as long as it is a table there. */
   static Eviction ofCopiesIn(String cache) {
     return Eviction.reset(List.of(ONE_CACHE, new KeyText("", cache)));
   }
