@@ -2,6 +2,7 @@ package io.memberlist.twins;
 
 import static io.memberlist.twins.CacheTwinsTest.caching;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.github.benmanes.caffeine.jcache.spi.CaffeineCachingProvider;
 import io.memberlist.spring.cluster.ClusterEvent;
 import io.memberlist.spring.cluster.ClusterEventPublisher;
@@ -54,6 +55,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.datatype.hibernate7.Hibernate7Module;
 
 /** Programs with a web server, a login or JPA. */
@@ -145,6 +147,42 @@ class LibraryTwinsTest {
         .with(Library.MVC, Library.SECURITY)
         .act((browser, round) -> browser.call("root", "POST", "/admin/ann/" + round))
         .read(browser -> browser.call("ann", "GET", "/admin/page"))
+        .compare();
+  }
+
+  @RestController
+  static class Customers {
+    @Autowired Database database;
+
+    record Customer(String name, String password) {}
+
+    @JsonIgnoreProperties("password")
+    interface WithoutPassword {}
+
+    @Bean
+    static JsonMapper webMapper() {
+      var builder = JsonMapper.builder();
+      builder.build(); // A library has used the builder before.
+      return builder.addMixIn(Customer.class, WithoutPassword.class).build();
+    }
+
+    @PostMapping("/customer/{name}")
+    void rename(@PathVariable String name) {
+      database.put("name", name);
+    }
+
+    @GetMapping("/customer")
+    Customer customer() {
+      return new Customer(database.get("name"), "secret");
+    }
+  }
+
+  @Test
+  void aControllerAnswersWithTheApplicationsOwnMapper() {
+    Program.of(Browser.class, Customers.class)
+        .with(Library.MVC)
+        .act((browser, round) -> browser.call("ann", "POST", "/customer/ann" + round))
+        .read(browser -> browser.call("ann", "GET", "/customer"))
         .compare();
   }
 

@@ -21,8 +21,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.core.json.JsonWriteFeature;
@@ -114,33 +112,21 @@ class MapperTwinsTest {
     }
   }
 
-  @RestController
-  static class Users {
+  static class OwnMapper {
 
     @Bean
     JsonMapper webMapper() {
       return usedBuilder().addMixIn(User.class, WithoutPassword.class).build();
     }
-
-    @GetMapping("/user")
-    User user() {
-      return ANN;
-    }
   }
 
-  // Only Spring 7 writes answers with Jackson 3.
   @Test
-  void aControllerAnswersAsWithoutTheStarterAndANodeKeepsItsForm() {
-    try (var with = TestApplication.startLean(List.of(Users.class));
-        var without = TestApplication.startLean(List.of(Users.class), "memberlist.enabled=false")) {
-      assertThat(with.get("/user").text())
-          .isEqualTo(without.get("/user").text())
-          .contains("Ann")
-          .doesNotContain("secret");
-
-      var mapper = with.context().getBean(JsonMapper.class);
-      var node = with.memberlist().localNode();
+  void aNodeKeepsItsFormInTheApplicationsMapper() {
+    try (var application = TestApplication.startLean(List.of(OwnMapper.class))) {
+      var mapper = application.context().getBean(JsonMapper.class);
+      var node = application.memberlist().localNode();
       var json = mapper.writeValueAsString(node);
+
       assertThat(json)
           .isEqualTo(JsonMapper.builder().findAndAddModules().build().writeValueAsString(node));
       assertThat(mapper.readValue(json, Node.class)).isEqualTo(node);
