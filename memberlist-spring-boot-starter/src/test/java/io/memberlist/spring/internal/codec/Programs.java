@@ -11,6 +11,7 @@ import io.memberlist.spring.internal.codec.Serializers.Writes;
 import io.memberlist.spring.internal.codec.Shapes.Money;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.net.URI;
 import java.time.Instant;
 import java.util.AbstractList;
 import java.util.List;
@@ -158,6 +159,70 @@ final class Programs {
   record Owned(
       @JsonSerialize(using = OnlyId.class) Owner owner,
       @JsonSerialize(contentUsing = OnlyId.class) Set<Owner> formerOwners) {}
+
+  /** Its setter changes the order. */
+  public static class Ranked {
+    List<String> names;
+
+    public List<String> getNames() {
+      return names;
+    }
+
+    public void setNames(List<String> names) {
+      this.names = names.stream().sorted().toList();
+    }
+  }
+
+  /** Its setter changes what the field's serializer shows. */
+  public static class Transferred {
+    Owner owner;
+
+    @JsonSerialize(using = OnlyId.class)
+    public Owner getOwner() {
+      return owner;
+    }
+
+    public void setOwner(Owner owner) {
+      this.owner = new Owner(owner.id() + 1, null);
+    }
+  }
+
+  /** Its setter drops an element that the field's serializer shows. */
+  public static class Pruned {
+    List<Owner> owners;
+
+    @JsonSerialize(contentUsing = OnlyId.class)
+    public List<Owner> getOwners() {
+      return owners;
+    }
+
+    public void setOwners(List<Owner> owners) {
+      this.owners = owners.subList(1, owners.size());
+    }
+  }
+
+  /** Its setter changes the order of what the field's serializer shows. */
+  public static class Queued {
+    List<Owner> owners;
+
+    @JsonSerialize(contentUsing = OnlyId.class)
+    public List<Owner> getOwners() {
+      return owners;
+    }
+
+    public void setOwners(List<Owner> owners) {
+      this.owners = owners.reversed();
+    }
+  }
+
+  record Linked(URI link) {}
+
+  /** Shows a link without the login in it. */
+  static SimpleModule linksWithoutLogins() {
+    return new SimpleModule()
+        .addSerializer(
+            URI.class, Serializers.<URI>asText(link -> link.toString().replaceAll("//.*@", "//")));
+  }
 
   public static class Promoted {
     @JsonIgnore boolean isAdmin;
