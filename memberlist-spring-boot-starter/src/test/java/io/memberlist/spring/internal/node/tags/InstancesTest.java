@@ -77,7 +77,7 @@ public class InstancesTest {
   private static final String LOCALHOST = "memberlist.join.seeds=localhost:7946";
   private static final String SERVICE = "memberlist.join.seeds=10.0.0.9";
   private static final String UNREGISTERED = "memberlist.discovery.register=false";
-  private static final String LONG_TAGS = "memberlist.tags.notes=" + "x".repeat(490);
+  private static final String LONG_TAGS = notes(490);
   private static final String EVICTION = "memberlist.cache-eviction.enabled=true";
   private static final String ONE_OFF = "memberlist.keep-alive=false";
   private static final String BUILD = "CI=true";
@@ -305,6 +305,20 @@ public class InstancesTest {
     }
   }
 
+  static class OwnNodeThatStartsLater {
+    @Bean
+    Memberlist node(VirtualCluster cluster) {
+      return cluster.add(Config.lan().name("one").bindAddr("127.0.0.1").build()).memberlist();
+    }
+  }
+
+  static class SeedsInCode implements MemberlistConfigCustomizer {
+    @Override
+    public void customize(Config.Builder builder) {
+      builder.rejoinSeeds(() -> List.of("one"));
+    }
+  }
+
   /** An application, and what is expected of it. */
   static final class Row {
     final String name;
@@ -366,6 +380,10 @@ public class InstancesTest {
     return new Row(name, List.of(beans));
   }
 
+  private static String notes(int length) {
+    return "memberlist.tags.notes=" + "x".repeat(length);
+  }
+
   static Stream<Row> wirings() {
     return Stream.of(
         row("jobs with a Config bean", Jobs.class, OwnConfig.class).announces(),
@@ -388,7 +406,7 @@ public class InstancesTest {
             .with(NAME, UNREGISTERED, LONG_TAGS)
             .isRefused("512"),
         row("tags that leave no room for the life", Members.class)
-            .with(NAME, "memberlist.tags.notes=" + "x".repeat(445))
+            .with(NAME, notes(445))
             .isRefused("512"),
         row("a listener of all events", Auditing.class, OwnConfig.class, Members.class)
             .announcesOnly(),
@@ -400,6 +418,14 @@ public class InstancesTest {
         row("membership with long tags, unregistered", Members.class)
             .with(NAME, UNREGISTERED, LONG_TAGS)
             .announcesOnly("notes"),
+        row("membership with tags that just fit, unregistered", Members.class)
+            .with(NAME, UNREGISTERED, notes(433))
+            .announces("boot.up", "notes"),
+        row("the same with room for all but the life", Members.class)
+            .with(NAME, UNREGISTERED, notes(452))
+            .announcesOnly("boot.app", "boot.since", "boot.up", "notes"),
+        row("jobs with an own node that has not started", Jobs.class, OwnNodeThatStartsLater.class)
+            .isRefused("nodeTags.all()"),
         row("ownership with other metadata", Owning.class, OwnMetadata.class).announcesOnly());
   }
 
@@ -428,6 +454,13 @@ public class InstancesTest {
         features,
         Stream.of(
             row("caches without a name", Caching.class).with(SERVICE, EVICTION).isRefused(name),
+            row("seeds in code without a name", Jobs.class, SeedsInCode.class)
+                .with()
+                .isRefused(name),
+            row("seeds in code in a pod", Jobs.class, SeedsInCode.class).with(NAME, POD),
+            row("an own node without a name", Jobs.class, OwnNodeWithTags.class)
+                .with(SERVICE)
+                .isRefused(name),
             row("jobs with the old name", Jobs.class).with(SERVICE, name),
             row("jobs without a name or seeds", Jobs.class).with(),
             row("jobs without a name, alone", Jobs.class).with(none),
@@ -472,6 +505,10 @@ public class InstancesTest {
         late,
         Stream.of(
             row("a build in a pod", Jobs.class).with(NAME, POD, BUILD).alone().isWarned(NO_SEEDS),
+            row("a late lookup with an own node", ProvidedCoordinator.class, OwnNodeWithTags.class)
+                .with(SERVICE, "memberlist.coordinator.join-wait=0")
+                .alone()
+                .isWarned(NO_NAME),
             row("a build without a name", Jobs.class).with(SERVICE, BUILD).isWarned(NO_NAME),
             row("a pod that is no build", Jobs.class)
                 .with(NAME, POD, "CI=false")
@@ -602,12 +639,25 @@ public class InstancesTest {
         .run(context -> {
           TestPropertyValues.of("spring.application.name=other").applyTo(context.getEnvironment());
           var node = context.getBean(Memberlist.class);
+          var firstLife = node.localNode().tags().get("boot.life");
 
           node.shutdown();
           node.start();
 
-          assertThat(node.localNode().tags()).containsEntry("boot.app", "shop");
+          assertThat(Identity.in(context).application()).isEqualTo("shop");
+          assertThat(node.localNode().tags())
+              .containsEntry("boot.app", "shop")
+              .doesNotContainEntry("boot.life", firstLife);
         });
+  }
+
+  @Test
+  void aChildContextHasTheIdentityOfItsParentsNode() {
+    application(row("parent", Members.class))
+        .run(parent ->
+            application(row("child").with("spring.application.name=admin"))
+                .withParent(parent)
+                .run(child -> assertThat(Identity.in(child).application()).isEqualTo("shop")));
   }
 
   @Test
@@ -621,6 +671,18 @@ public class InstancesTest {
     application(row("late", OwnConfig.class))
         .run(context -> {
           context.getBean(MemberlistCoordinator.class).runOnce("report", Instant.EPOCH, () -> {});
+          cluster.advance(Duration.ofSeconds(1));
+
+          assertThat(context.getBean(Memberlist.class).localNode().tags())
+              .containsOnlyKeys(IDENTITY);
+        });
+  }
+
+  @Test
+  void soDoesAButtonThatRunsAJob() {
+    application(row("late", OwnConfig.class))
+        .run(context -> {
+          var unused = context.getBean(MemberlistCoordinator.class).runNow("report");
           cluster.advance(Duration.ofSeconds(1));
 
           assertThat(context.getBean(Memberlist.class).localNode().tags())
