@@ -78,6 +78,11 @@ final class PropagationTracker {
       };
     }
 
+    /** Returns whether the first node to report it was the last to learn it, as after a heal. */
+    boolean isOldNews() {
+      return known.size() > 1 && known.values().stream().allMatch(nanos -> nanos == first);
+    }
+
     /** Returns when the last node learned of the change, in epoch milliseconds. */
     long lastMillis() {
       return firstMillis + tookMillis();
@@ -203,7 +208,7 @@ final class PropagationTracker {
     rumours.values().forEach(rumour -> finish(rumour, observers, recorders));
     var described = new LinkedHashMap<String, Object>(Agreement.fields(views));
     rumours.values().stream()
-        .filter(rumour -> !overtaken(rumour))
+        .filter(rumour -> !overtaken(rumour) && !rumour.isOldNews())
         .max(Comparator.comparingLong(rumour -> rumour.first))
         .ifPresent(latest -> described.put("spread", describe(latest, observers)));
     if (detection != null) {
@@ -300,6 +305,9 @@ final class PropagationTracker {
   }
 
   private void remember(Rumour rumour) {
+    if (rumour.isOldNews()) {
+      return;
+    }
     past.addLast(
         Map.of("what", rumour.what(), "at", rumour.firstMillis, "took", rumour.tookMillis()));
     if (past.size() > PAST) {

@@ -136,22 +136,33 @@ class PropagationTrackerTest {
   /** After a cut only the other side learns that a member is back. */
   @Test
   void whoNeverLostSightOfAMemberNeedNotHearThatItIsBack() {
-    recorders.of("a").notifyJoin(node("c", NodeState.ALIVE));
+    Stream.of("a", "b").forEach(it -> recorders.of(it).notifyJoin(node("c", NodeState.ALIVE)));
 
     assertThatDNeedNotHearOfC();
   }
 
   @Test
   void whoNeverSuspectedAMemberNeedNotHearThatItRefuted() {
-    recorders.of("a").notifyRecover(node("c", NodeState.ALIVE));
+    Stream.of("a", "b").forEach(it -> recorders.of(it).notifyRecover(node("c", NodeState.ALIVE)));
 
     assertThatDNeedNotHearOfC();
   }
 
   private void assertThatDNeedNotHearOfC() {
+    var views = viewsWith("d", calling("c", NodeState.ALIVE), "a", "b", "c");
+    assertThat(spreadAfter(0, views)).contains("known=[a, b], of=3}");
+    assertThat(spreadAfter(3, views)).contains("known=[a, b, d], of=3, took=");
+  }
+
+  /** After a heal, a member that was cut off alone sees each of the others come back. */
+  @Test
+  void whatAllButOneHaveLongKnownHasNotSpreadInNoTime() {
     var views = viewsWith("d", calling("c", NodeState.ALIVE), "a", "c");
-    assertThat(spreadAfter(0, views)).contains("known=[a], of=2}");
-    assertThat(spreadAfter(3, views)).contains("known=[a, d], of=2, took=");
+    recorders.of("a").notifyJoin(node("c", NodeState.ALIVE));
+    spreadAfter(0, views);
+
+    assertThat(spreadAfter(3, views)).isEqualTo("null");
+    assertThat(later.update(views, recorders).get("spreads")).isEqualTo(List.of());
   }
 
   @Test
