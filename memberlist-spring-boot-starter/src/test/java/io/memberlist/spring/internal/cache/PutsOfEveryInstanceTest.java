@@ -51,7 +51,7 @@ class PutsOfEveryInstanceTest {
   @ClusterEvent("refreshed")
   record Refreshed(String sku) {}
 
-  /** Notes for each place whether its put, and its clear of a table, have sent an eviction. */
+  /** Notes for each place whether its put, and its clear of a table, reach the others. */
   static class Puts {
     final Map<String, Boolean> sent = new ConcurrentHashMap<>();
     final Map<String, Boolean> clearSent = new ConcurrentHashMap<>();
@@ -59,12 +59,19 @@ class PutsOfEveryInstanceTest {
     @Autowired ClusterEvents events;
 
     synchronized void in(String place) {
+      clearSent.computeIfAbsent(place, this::clearsTableOfOthers);
       long before = published();
-      caches.getCache("countries").clear();
-      clearSent.putIfAbsent(place, published() > before);
-      before = published();
       caches.getCache("prices").put(place, new Object());
       sent.putIfAbsent(place, published() > before);
+    }
+
+    /** A clear that has spared the tables is sent again when the cache gets a loader. */
+    private boolean clearsTableOfOthers(String place) {
+      var table = caches.getCache("countries of " + place);
+      table.clear();
+      long before = published();
+      table.get("NZ", () -> "New Zealand");
+      return published() == before;
     }
 
     private long published() {
