@@ -6,6 +6,10 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.memberlist.simulator.campaign.Instance;
 import io.memberlist.simulator.network.Firewall;
 import io.memberlist.simulator.network.Proxy;
@@ -17,6 +21,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.LoggerFactory;
 
 /** What becomes of the role and of cron jobs when the coordinator stops, fails or is cut off. */
 class CoordinatorFaultsTest {
@@ -242,6 +247,28 @@ class CoordinatorFaultsTest {
 
     assertThat(stage.jobs.neverRan(stage.from)).allMatch(due -> due.job().equals(EVERY_SECOND));
     assertNothingRanTwiceOrWasLostInSilence(stage);
+  }
+
+  @Seeded
+  void aPauseOfOneThatHasLeftAndStillDrainsIsNoWarning(long seed) {
+    var stage = Stage.of(seed, 3, builder -> builder);
+    var leaving = stage.line.get(2).machine();
+    stage.jobs.unscheduled.add(stage.line.get(2));
+    stage.until(stage.coordinator(2).handOver()::isDone);
+    stage.until(leaving.leave()::done);
+
+    var logger = (Logger) LoggerFactory.getLogger("io.memberlist.cluster");
+    var log = new ListAppender<ILoggingEvent>();
+    log.start();
+    logger.addAppender(log);
+    try {
+      leaving.pause(ofMillis(1500));
+      stage.run(15_000);
+    } finally {
+      logger.detachAppender(log);
+    }
+
+    assertThat(log.list).noneMatch(line -> line.getLevel() == Level.WARN);
   }
 
   @Seeded

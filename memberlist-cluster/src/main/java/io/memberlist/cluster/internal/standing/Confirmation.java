@@ -86,7 +86,8 @@ final class Confirmation {
    */
   private boolean isDenied(Stream<String> awaited, long now) {
     Predicate<String> denies = name -> heartbeat.hasAnswered(name, now - PATIENCE_NANOS);
-    if (warned) {
+    // An instance that has left, and only ends its work, is rightly not listed.
+    if (warned || heartbeat.is(heartbeat.localName(), NodeState.LEFT)) {
       return awaited.anyMatch(denies);
     }
     var names = awaited.toList();
