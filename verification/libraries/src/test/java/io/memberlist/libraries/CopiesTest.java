@@ -19,10 +19,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.transaction.TransactionDefinition;
@@ -393,15 +396,16 @@ class CopiesTest {
   void anInstanceThatHasLeftKeepsNoCopies(Kind kind) {
     start(kind);
     b.cache("countries").put("NZ", "New Zealand");
-    b.price("tea");
+    List.of("tea", "gin").forEach(b::price);
 
     b.memberlist().leave(ofSeconds(5));
     shop.settle();
     b.price("tea");
     b.prices().synced("rum", () -> "old");
     change("prices", "tea");
+    change("prices", "gin");
 
-    assertThat(b.price("tea")).isEqualTo("new");
+    assertThat(List.of("tea", "gin")).extracting(b::price).containsOnly("new");
     assertThat(b.prices().synced("rum", () -> "new")).isEqualTo("new");
     assertThat(b.cache("countries").get("NZ")).isNotNull();
     b.memberlist().shutdown();
@@ -409,6 +413,23 @@ class CopiesTest {
     shop.settle();
     b.price("tea");
     assertThat(b.cache("prices").get("tea")).as("after a new start").isNotNull();
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aTableThatACrashHasSparedIsLoggedAndClearedAtItsFirstLoader(CapturedOutput output) {
+    start(Kind.CAFFEINE);
+    b.cache("countries").put("NZ", "old");
+    b.cache("users").get("ann");
+
+    a.node.kill();
+    shop.cluster.advance(ofSeconds(60));
+
+    assertThat(output.getAll().lines().filter(line -> line.contains("keeps its entries")))
+        .singleElement()
+        .asString()
+        .contains("'countries'");
+    assertThat(b.cache("countries").get("NZ", () -> "new")).isEqualTo("new");
   }
 
   record Sku(String code) implements Serializable {}
