@@ -25,6 +25,9 @@ final class ChannelBuffer {
    */
   private static final int MAX_CHUNK_BYTES = 64 * 1024;
 
+  /** How long messages that could not leave anyway are gathered. Their send time is that late. */
+  private static final long GATHER_NANOS = 1_000_000;
+
   final String channel;
   private final Destinations destinations;
   private final Backlog backlog;
@@ -34,6 +37,12 @@ final class ChannelBuffer {
   private ByteBuffer gathered = ByteBuffer.allocate(0);
   private int messages;
   private @Nullable Recipients recipients;
+
+  /** The links that have got the latest chunk, if that was sealed since the last round's end. */
+  private List<Link> justServed = List.of();
+
+  /** The recipients whose messages wait for the round that {@link #planRound} has asked for. */
+  private @Nullable Recipients planned;
 
   /**
    * The send time of the newest message that can no longer be replayed to a newly discovered
@@ -85,6 +94,24 @@ final class ChannelBuffer {
   }
 
   /**
+   * Returns when this channel needs the next round. While a flood's links all wait for their next
+   * TCP batch, a round for each message would send nothing, and cost more than the message.
+   */
+  long planRound(long now) {
+    boolean flooded =
+        !justServed.isEmpty()
+            && justServed.stream().allMatch(link -> now < link.sendWindow.packetsHeldUntil());
+    justServed = List.of();
+    planned = flooded ? recipients : null;
+    return flooded ? now + GATHER_NANOS : Long.MAX_VALUE;
+  }
+
+  /** Returns whether the gathered messages can wait for the planned round. */
+  boolean awaitsRound() {
+    return planned != null && planned.equals(recipients);
+  }
+
+  /**
    * Turns the gathered messages into one batch (chunk), appends it to each recipient's send queue,
    * and returns the number of messages.
    */
@@ -101,6 +128,8 @@ final class ChannelBuffer {
     var chunk = new Chunk(this, backlog.nextNumber(), now, bytes, count, filter, named);
     gathered = oversize ? ByteBuffer.allocate(0) : gathered.clear();
     messages = 0;
+    justServed = receivers;
+    planned = null;
     for (var link : receivers) {
       link.append(chunk);
       onChange.accept(link);

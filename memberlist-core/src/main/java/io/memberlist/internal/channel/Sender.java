@@ -68,6 +68,9 @@ final class Sender {
         seal(channelBuffer, host.uptime());
       }
       channelBuffer.gather(to, message);
+      if (channelBuffer.awaitsRound()) {
+        return true;
+      }
     }
     sendLoop.wake();
     return true;
@@ -343,6 +346,10 @@ final class Sender {
     waiters.release(channelBuffers.values(), now, this::afterUnlock);
     host.gauge(Metric.CHANNEL_BACKLOG, backlog.unconfirmedBytes());
     dueAt = Math.max(now, Math.min(Math.min(linksDue, peersDue), backlog.nextExpiry()));
-    return dueAt;
+    long next = dueAt;
+    for (var channelBuffer : channelBuffers.values()) {
+      next = Math.min(next, channelBuffer.planRound(now));
+    }
+    return next;
   }
 }

@@ -52,6 +52,36 @@ class DeliveryTest {
   }
 
   @Test
+  void aSteadyFloodDoesNotWakeAThreadForEachMessage() {
+    int count = 20_000;
+    for (int i = 0; i < count; i++) {
+      a.sendNumbers(i, i + 1, 100);
+      network.runSeconds(10e-6);
+    }
+    network.runSeconds(0.02);
+
+    assertThat(b.heard).isEqualTo(numbers("a", 0, count));
+    assertThat(c.heard).isEqualTo(b.heard);
+    assertThat(a.tasks).isLessThan(count / 10);
+  }
+
+  @Test
+  void aBatchThatIsStuckOnItsWayToOneMemberDelaysNoMessageToAnother() {
+    a.send("hello");
+    network.runSeconds(1);
+    network.streamsBlocked = (_, to) -> to.equals("c");
+    a.sendNumbers(0, 100, 100);
+    network.runSeconds(0.02);
+
+    for (var text : List.of("one", "two")) {
+      a.send(text);
+      network.runSeconds(1.1 * Network.LATENCY / 1e9);
+      assertThat(b.heard).endsWith("a:" + text);
+    }
+    assertThat(c.heard).containsExactly("a:hello");
+  }
+
+  @Test
   void aListenerKeepsNoStateForOtherListenersUntilItSends() {
     a.send("x");
     network.runSeconds(75);
