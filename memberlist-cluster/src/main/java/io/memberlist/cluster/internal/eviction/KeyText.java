@@ -24,7 +24,7 @@ public record KeyText(String kind, String text) {
    * Splits a composite key into its parts. Throws a {@code RuntimeException} if it is malformed.
    */
   public List<KeyText> parts() {
-    var parts = new ArrayList<KeyText>();
+    var parts = new ArrayList<KeyText>(4);
     int at = 0;
     while (at < text.length()) {
       int kindEnd = text.indexOf(':', at);

@@ -1,6 +1,7 @@
 package io.memberlist.spring.internal.transaction;
 
 import io.memberlist.spring.internal.transaction.HeldTasks.Task;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -16,21 +17,21 @@ public final class EvictingCall {
       Transactions.PRESENT && Transactions.isPresent("reactor.core.publisher.Mono");
   private static final ThreadLocal<@Nullable EvictingCall> CURRENT = new ThreadLocal<>();
 
-  private final String transaction;
+  private final Supplier<String> transaction;
   private final @Nullable EvictingCall outer = CURRENT.get();
   private @Nullable HeldTasks held;
   private boolean transactionEnded;
 
-  private EvictingCall(String transaction) {
+  private EvictingCall(Supplier<String> transaction) {
     this.transaction = transaction;
   }
 
   /**
    * Begins a call on this thread.
    *
-   * @param method the qualified method name, which Spring also uses as the transaction's name
+   * @param method gives the qualified method name, which Spring also uses as the transaction's name
    */
-  public static EvictingCall begin(String method) {
+  public static EvictingCall begin(Supplier<String> method) {
     var call = new EvictingCall(method);
     CURRENT.set(call);
     return call;
@@ -70,7 +71,7 @@ public final class EvictingCall {
   /** Notes the end of a transaction without synchronization, whose name the thread never shows. */
   static void transactionEnded(String name) {
     var call = CURRENT.get();
-    if (call != null && call.transaction.equals(name)) {
+    if (call != null && call.transaction.get().equals(name)) {
       call.transactionEnded = true;
     }
   }
@@ -79,16 +80,14 @@ public final class EvictingCall {
     return transactionEnded
         || (Transactions.PRESENT
             && TransactionSynchronizationManager.isActualTransactionActive()
-            && transaction.equals(TransactionSynchronizationManager.getCurrentTransactionName()));
+            && transaction
+                .get()
+                .equals(TransactionSynchronizationManager.getCurrentTransactionName()));
   }
 
   /** Ends the call, and runs the tasks that have waited for it. */
   public void end() {
-    if (outer == null) {
-      CURRENT.remove();
-    } else {
-      CURRENT.set(outer);
-    }
+    CURRENT.set(outer); // A removal would make the next call allocate the entry anew.
     if (held != null) {
       held.complete(TransactionSynchronization.STATUS_COMMITTED);
     }

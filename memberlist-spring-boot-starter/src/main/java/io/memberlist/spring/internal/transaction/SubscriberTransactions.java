@@ -3,6 +3,7 @@ package io.memberlist.spring.internal.transaction;
 import io.memberlist.spring.internal.transaction.HeldTasks.Kind;
 import io.memberlist.spring.internal.transaction.HeldTasks.Task;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.reactive.TransactionContext;
@@ -47,17 +48,20 @@ public final class SubscriberTransactions {
    * Like {@link EvictingCall}, for a method that has returned a {@code Mono} or {@code Flux}.
    * Returns what to hand to the caller instead of that result.
    */
-  static @Nullable Object holdUntilEnd(@Nullable Object result, Class<?> type, String method) {
+  static @Nullable Object holdUntilEnd(
+      @Nullable Object result, Class<?> type, Supplier<String> method) {
     if (result instanceof Mono<?> mono && type.isAssignableFrom(Mono.class)) {
+      var call = new Call(method.get());
       return Mono.using(
           HeldTasks::new,
-          held -> mono.contextWrite(all -> all.put(new Call(method), held)),
+          held -> mono.contextWrite(all -> all.put(call, held)),
           SubscriberTransactions::release);
     }
     if (result instanceof Flux<?> flux && type.isAssignableFrom(Flux.class)) {
+      var call = new Call(method.get());
       return Flux.using(
           HeldTasks::new,
-          held -> flux.contextWrite(all -> all.put(new Call(method), held)),
+          held -> flux.contextWrite(all -> all.put(call, held)),
           SubscriberTransactions::release);
     }
     return result;

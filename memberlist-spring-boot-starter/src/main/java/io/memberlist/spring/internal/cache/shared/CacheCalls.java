@@ -116,8 +116,9 @@ final class CacheCalls implements Proxies.CacheAdvice {
     if (key == null) {
       return caches.sender().clear(call, List.of(shared()), ClearKind.of(caches.runners()));
     }
-    shared().history().misses().supersede(fingerprint(key));
-    return caches.sender().evict(call, shared(), key);
+    var known = shared();
+    supersedeMisses(known, key);
+    return caches.sender().evict(call, known, key);
   }
 
   private @Nullable Object read(Call call, Object key) throws Throwable {
@@ -182,7 +183,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
   void hit(Object key, @Nullable Object value, long moment) {
     var last = lastRead.get();
     if (last.was(Kind.MISS, key)) {
-      shared().history().misses().supersede(fingerprint(key));
+      supersedeMisses(shared(), key);
     }
     last.note(Kind.HIT, key, value, moment);
     mayHaveLoaded(key, value, moment);
@@ -226,6 +227,11 @@ final class CacheCalls implements Proxies.CacheAdvice {
     lastRead.get().note(Kind.MISS, key, null, KeyHistory.NEVER);
   }
 
+  private boolean supersedeMisses(SharedCache known, Object key) {
+    var misses = known.history().misses();
+    return misses.hasHadAny() && misses.supersede(fingerprint(key));
+  }
+
   private long fingerprint(Object key) {
     return KeyCodec.fingerprint(key) + layer;
   }
@@ -236,7 +242,7 @@ final class CacheCalls implements Proxies.CacheAdvice {
     var runners = caches.runners();
     if (caches.sender().isMaking(known, key)) {
       // It is a @CachePut, or an outer cache has found it to be a change.
-      if (known.history().misses().supersede(fingerprint(key))) {
+      if (supersedeMisses(known, key)) {
         caches.reloadDetector().missAnswered(known, runners);
       }
       return call.proceed();

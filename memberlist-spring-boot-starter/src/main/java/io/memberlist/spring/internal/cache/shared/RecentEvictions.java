@@ -1,7 +1,10 @@
 package io.memberlist.spring.internal.cache.shared;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -20,28 +23,42 @@ final class RecentEvictions {
   static final int GENERATION = 8_192;
 
   /**
-   * The evicted keys of all lists of one instance. It is also their lock. It forgets a generation
-   * at a time, which costs far less than keeping the keys in order.
+   * Counts the evicted keys of all lists of one instance. It is also their lock. The lists forget a
+   * generation at a time, which costs far less than keeping the keys in order.
    */
   static final class Room {
-    private Map<Slot, Last> young = new HashMap<>();
-    private Map<Slot, Last> old = Map.of();
+    private final Set<RecentEvictions> listsWithKeys = new HashSet<>();
+    private int youngKeys;
 
-    private void add(Slot slot, Last last) {
-      young.merge(slot, last, Last::and);
-      if (young.size() >= GENERATION) {
-        old.forEach((each, its) -> each.list.forgotten = each.list.forgotten.and(its));
-        old = young;
-        young = HashMap.newHashMap(GENERATION);
+    private void countKey() {
+      if (++youngKeys == GENERATION) {
+        youngKeys = 0;
+        listsWithKeys.forEach(RecentEvictions::age);
+        listsWithKeys.removeIf(list -> list.old.byKey.isEmpty());
       }
-    }
-
-    private Last lastOf(Slot slot) {
-      return young.getOrDefault(slot, Last.NONE).and(old.getOrDefault(slot, Last.NONE));
     }
   }
 
-  private record Slot(RecentEvictions list, int keyHash) {}
+  private static final class Generation {
+    final Map<Integer, Last> byKey;
+    Last ofAnyKey = Last.NONE;
+
+    Generation(int expectedKeys) {
+      byKey = HashMap.newHashMap(expectedKeys);
+    }
+
+    /** Returns whether the key is new. */
+    boolean add(int keyHash, Last last) {
+      ofAnyKey = last.and(ofAnyKey);
+      int before = byKey.size();
+      byKey.merge(keyHash, last, Last::and);
+      return byKey.size() > before;
+    }
+
+    Last lastOf(int keyHash) {
+      return byKey.getOrDefault(keyHash, Last.NONE);
+    }
+  }
 
   /** The last eviction, and the moment of the last one with another excuse. */
   private record Last(long moment, long excuse, long otherMoment) {
@@ -64,6 +81,8 @@ final class RecentEvictions {
   private final AtomicLong moment;
   private final Runnable forgottenMatters;
   private final Room room;
+  private Generation young = new Generation(0);
+  private Generation old = new Generation(0);
   private Last ofAllKeys = Last.NONE;
   private Last forgotten = Last.NONE;
 
@@ -81,15 +100,24 @@ final class RecentEvictions {
 
   /** Notes the eviction of a key, or of all if that is null. */
   void add(@Nullable Object key, long excuse) {
-    var slot = key == null ? null : new Slot(this, key.hashCode());
+    int keyHash = Objects.hashCode(key);
     synchronized (room) {
       var last = new Last(moment.incrementAndGet(), excuse, 0);
-      if (slot == null) {
+      if (key == null) {
         ofAllKeys = last.and(ofAllKeys);
-      } else {
-        room.add(slot, last);
+      } else if (young.add(keyHash, last)) {
+        if (young.byKey.size() == 1) {
+          room.listsWithKeys.add(this);
+        }
+        room.countKey();
       }
     }
+  }
+
+  private void age() {
+    forgotten = forgotten.and(old.ofAnyKey);
+    old = young;
+    young = new Generation(old.byKey.size());
   }
 
   /** Returns whether the key may have been evicted after a moment, without the excuse shown. */
@@ -99,9 +127,9 @@ final class RecentEvictions {
     }
     Last known;
     Last unknown;
-    var slot = new Slot(this, key.hashCode());
+    int keyHash = key.hashCode();
     synchronized (room) {
-      known = ofAllKeys.and(room.lastOf(slot));
+      known = ofAllKeys.and(young.lastOf(keyHash)).and(old.lastOf(keyHash));
       unknown = forgotten;
     }
     if (known.isAfter(start, shown)) {

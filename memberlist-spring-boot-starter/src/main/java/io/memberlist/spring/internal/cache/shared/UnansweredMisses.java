@@ -67,6 +67,7 @@ final class UnansweredMisses {
   private final int salt;
   private final LongSupplier clock;
   private final Runnable forgottenEarly;
+  private volatile boolean hasHadAny;
 
   /** {@code forgottenEarly} runs for each miss that a put could still have answered. */
   UnansweredMisses(String cache, Room room, LongSupplier clock, Runnable forgottenEarly) {
@@ -76,7 +77,15 @@ final class UnansweredMisses {
     this.forgottenEarly = forgottenEarly;
   }
 
+  /** Returns false for a cache that only annotations read, whose keys so need no fingerprint. */
+  boolean hasHadAny() {
+    return hasHadAny;
+  }
+
   void add(long fingerprint, long moment) {
+    if (!hasHadAny) {
+      hasHadAny = true;
+    }
     long now = clock.getAsLong();
     var bucket = bucketOf(fingerprint);
     Miss forgotten = null;
