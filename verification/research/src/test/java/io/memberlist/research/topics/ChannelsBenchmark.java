@@ -42,8 +42,7 @@ import org.junit.jupiter.api.function.Executable;
  */
 class ChannelsBenchmark {
 
-  private static final String ALL_ROWS =
-      "jgroups,json,events,bytes,ask,parts,evictions,loss,receivers";
+  private static final String ALL_ROWS = "json,events,bytes,ask,parts,evictions,loss,receivers";
   private static final String ALL_SIZES = "3,8";
   private static final List<String> ROWS = setting("channels.rows", ALL_ROWS);
   private static final List<String> SIZES = setting("channels.members", ALL_SIZES);
@@ -70,7 +69,6 @@ class ChannelsBenchmark {
       throw new IllegalArgumentException("channels.rows=" + ROWS + ": choose from " + ALL_ROWS);
     }
     var parts = new ArrayList<Executable>();
-    parts.add(part(this::jgroups, "jgroups"));
     parts.add(part(this::json, "json"));
     for (var members : SIZES) {
       parts.add(part(() -> events(members), "events"));
@@ -104,12 +102,15 @@ class ChannelsBenchmark {
     return String.join("\n", compared, alone, costs);
   }
 
-  /** Compares equal work among three members, with JGroups. */
-  private void jgroups() throws Exception {
+  /** Compares equal work among three members. */
+  private void json() throws Exception {
     var results =
         Comparison.run(
-            List.of(JGROUPS_EVENTS, EVENTS, EVENTS_IN_TRANSACTIONS, BEAN_EVENTS),
-            (contender, pass) -> trial(TopicTrial.class, contender, "3"));
+            List.of(JGROUPS_EVENTS, EVENTS, EVENTS_IN_TRANSACTIONS, BEAN_EVENTS, HAZELCAST_EVENTS),
+            (contender, _) ->
+                contender == EVENTS || contender == HAZELCAST_EVENTS
+                    ? trial(TopicTrial.class, contender, "3", "latency", "quiet", "large")
+                    : trial(TopicTrial.class, contender, "3"));
     ratio(
         "Spring events a second, beside JGroups with JSON and a Spring listener",
         "3",
@@ -126,15 +127,6 @@ class ChannelsBenchmark {
         "events a second, each in a transaction, beside ours without one",
         "3",
         results.cells("rate", EVENTS_IN_TRANSACTIONS, EVENTS));
-  }
-
-  /** Compares equal work among three members, with Hazelcast. */
-  private void json() throws Exception {
-    var results =
-        Comparison.run(
-            List.of(HAZELCAST_EVENTS, EVENTS),
-            (contender, pass) ->
-                trial(TopicTrial.class, contender, "3", "latency", "quiet", "large"));
     BiConsumer<String, String> row =
         (measure, title) -> ratio(title, "3", results.cells(measure, EVENTS, HAZELCAST_EVENTS));
     row.accept("rate", "Spring events a second, beside Hazelcast with JSON and a Spring listener");
