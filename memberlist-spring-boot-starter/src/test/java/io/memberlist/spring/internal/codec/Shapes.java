@@ -237,6 +237,8 @@ final class Shapes {
 
   public static class Dog extends Animal {}
 
+  record Walked(User owner, Animal pet) {}
+
   record Adopted(List<Animal> list, Set<Animal> set, Map<String, Animal> map) {}
 
   public static class Placed {

@@ -258,6 +258,17 @@ class ExposureTest {
   }
 
   @Test
+  void anEmptyKeyringIsNoKeyThatTheApplicationsOwnNodeIgnores() {
+    var open = Config.lan().name("own").build();
+
+    assertBinds(
+        application(TRUSTED)
+            .withBean(Config.class, () -> open)
+            .withBean(Keyring.class, Keyring::empty),
+        "0.0.0.0");
+  }
+
+  @Test
   void customizersCount() {
     MemberlistConfigCustomizer key = config -> config.keyring(keyring());
     MemberlistConfigCustomizer noKey = config -> config.keyring(Keyring.empty());
