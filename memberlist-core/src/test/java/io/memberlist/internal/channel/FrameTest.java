@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -125,6 +126,7 @@ class FrameTest {
         .isEqualTo(Status.BUSY);
   }
 
+  @Tag("long")
   @Test
   void theNumberOfLinksIsBoundedAndOldOnesMakeRoom() {
     for (int link = 0; link < Receiver.MAX_LINKS; link++) {

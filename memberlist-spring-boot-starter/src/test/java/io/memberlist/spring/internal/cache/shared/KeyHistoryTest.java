@@ -6,6 +6,7 @@ import io.memberlist.spring.internal.cache.keys.KeyCodec;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,7 @@ class KeyHistoryTest {
     return history.isOutdated(start, key, () -> 7);
   }
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(ints = {2 * MOST, 20 * MOST})
   void tenTimesTheKeysAreNotMoreToRemember(int keys) {
@@ -105,6 +107,7 @@ class KeyHistoryTest {
     assertThat(tenants.stream().mapToLong(KeyHistory::forgotten).sum()).isEqualTo(100_000 - MOST);
   }
 
+  @Tag("long")
   @Test
   void aFloodOfMissesInOneCacheSparesThoseOfAnother() {
     IntStream.range(0, 1_000).forEach(this::miss);

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -573,6 +574,7 @@ public class InstancesTest {
         .withPropertyValues(row.settings.toArray(String[]::new));
   }
 
+  @Tag("boot")
   @ParameterizedTest(name = "{0}")
   @MethodSource({"wirings", "deployments", "unrefused"})
   void anApplicationIsRefusedOrDoesItsWorkOnce(Row row, CapturedOutput output) throws Exception {
