@@ -3,7 +3,6 @@ package io.memberlist.research.topics;
 import static io.memberlist.research.topics.Contender.BEAN_EVENTS;
 import static io.memberlist.research.topics.Contender.CHANNEL;
 import static io.memberlist.research.topics.Contender.EVENTS;
-import static io.memberlist.research.topics.Contender.EVENTS_IN_TRANSACTIONS;
 import static io.memberlist.research.topics.Contender.HAZELCAST;
 import static io.memberlist.research.topics.Contender.HAZELCAST_EVENTS;
 import static io.memberlist.research.topics.Contender.JACKSON_ALONE;
@@ -42,7 +41,8 @@ import org.junit.jupiter.api.function.Executable;
  */
 class ChannelsBenchmark {
 
-  private static final String ALL_ROWS = "json,events,bytes,ask,parts,evictions,loss,receivers";
+  private static final String ALL_ROWS =
+      "json,transactions,events,bytes,ask,parts,evictions,loss,receivers";
   private static final String ALL_SIZES = "3,8";
   private static final List<String> ROWS = setting("channels.rows", ALL_ROWS);
   private static final List<String> SIZES = setting("channels.members", ALL_SIZES);
@@ -70,6 +70,7 @@ class ChannelsBenchmark {
     }
     var parts = new ArrayList<Executable>();
     parts.add(part(this::json, "json"));
+    parts.add(part(this::transactions, "transactions"));
     for (var members : SIZES) {
       parts.add(part(() -> events(members), "events"));
       parts.add(part(() -> bytes(members), "bytes"));
@@ -106,7 +107,7 @@ class ChannelsBenchmark {
   private void json() throws Exception {
     var results =
         Comparison.run(
-            List.of(JGROUPS_EVENTS, EVENTS, EVENTS_IN_TRANSACTIONS, BEAN_EVENTS, HAZELCAST_EVENTS),
+            List.of(JGROUPS_EVENTS, EVENTS, BEAN_EVENTS, HAZELCAST_EVENTS),
             (contender, _) ->
                 contender == EVENTS || contender == HAZELCAST_EVENTS
                     ? trial(TopicTrial.class, contender, "3", "latency", "quiet", "large")
@@ -123,10 +124,6 @@ class ChannelsBenchmark {
         "the same events as beans, a second",
         "3",
         results.cells("rate", BEAN_EVENTS, JGROUPS_EVENTS));
-    ratio(
-        "events a second, each in a transaction, beside ours without one",
-        "3",
-        results.cells("rate", EVENTS_IN_TRANSACTIONS, EVENTS));
     BiConsumer<String, String> row =
         (measure, title) -> ratio(title, "3", results.cells(measure, EVENTS, HAZELCAST_EVENTS));
     row.accept("rate", "Spring events a second, beside Hazelcast with JSON and a Spring listener");
@@ -141,6 +138,18 @@ class ChannelsBenchmark {
         "threads started for that event",
         "3",
         results.cellsWithoutRatio("quietThreads", EVENTS, HAZELCAST_EVENTS));
+  }
+
+  private void transactions() throws Exception {
+    var warmUp = System.getProperty("channels.warmUp", "60");
+    var results =
+        Comparison.run(
+            List.of(EVENTS),
+            (_, _) -> TrialProcess.launch(TransactionTrial.class, SECONDS, warmUp));
+    ratio(
+        "events a second, each in a transaction, beside ours without one",
+        "3",
+        results.cellsOf(EVENTS, "with", "without"));
   }
 
   private void events(String members) throws Exception {
@@ -225,13 +234,7 @@ class ChannelsBenchmark {
    */
   private static int warmUpRounds(Contender contender, String members) {
     return switch (contender) {
-      case EVENTS,
-          NESTED_EVENTS,
-          EVENTS_IN_TRANSACTIONS,
-          BEAN_EVENTS,
-          HAZELCAST,
-          HAZELCAST_EVENTS,
-          JGROUPS_EVENTS ->
+      case EVENTS, NESTED_EVENTS, BEAN_EVENTS, HAZELCAST, HAZELCAST_EVENTS, JGROUPS_EVENTS ->
           Integer.parseInt(members) <= 3 ? 60 : 120;
       case CHANNEL, JGROUPS -> Integer.parseInt(members) <= 3 ? 30 : 60;
       case JACKSON_ALONE, LISTENERS_ALONE -> 12;
@@ -261,7 +264,9 @@ class ChannelsBenchmark {
       for (var load : Load.values()) {
         var keys = load.name().toLowerCase(Locale.ROOT).replace('_', ' ');
         ratio(
-            "evictions of %s a second, beside %s Infinispan".formatted(keys, mode),
+            load == Load.NUMBERS
+                ? "evictions of %s a second, beside %s Infinispan".formatted(keys, mode)
+                : "of " + keys,
             "3",
             results.cells(load.name(), SharedCache.MEMBERLIST, other));
       }

@@ -38,9 +38,16 @@ final class Comparison<C> {
 
   /** Returns three cells of a Markdown table: our figure, theirs, and the ratio. */
   String cells(String measure, C ours, C theirs) {
-    var our = samples(ours, measure);
-    var their = samples(theirs, measure);
+    return cells(samples(ours, measure), samples(theirs, measure));
+  }
+
+  private static String cells(Samples our, Samples their) {
     return String.join(" | ", our.summary(), their.summary(), our.ratioTo(their));
+  }
+
+  /** Returns the same cells for two measures of one contender. */
+  String cellsOf(C contender, String measure, String other) {
+    return cells(samples(contender, measure), samples(contender, other));
   }
 
   /** Returns the same cells without a ratio, for a figure that can be zero. */

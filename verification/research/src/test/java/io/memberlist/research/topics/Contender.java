@@ -19,11 +19,6 @@ import org.jgroups.BytesMessage;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
 import org.jgroups.Receiver;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.support.AbstractPlatformTransactionManager;
-import org.springframework.transaction.support.DefaultTransactionStatus;
-import org.springframework.transaction.support.TransactionTemplate;
-import org.springframework.util.function.ThrowingConsumer;
 
 /** What is compared. Each is kept on loopback, and otherwise has its defaults unless noted. */
 enum Contender {
@@ -40,17 +35,6 @@ enum Contender {
     @Override
     Topic start(int members, Subscribers subscribers) {
       return SpringCluster.events(members, subscribers, Shape.LIST);
-    }
-  },
-
-  /** {@link #EVENTS}, each in a transaction of its own, whose manager does no work. */
-  EVENTS_IN_TRANSACTIONS {
-    @Override
-    Topic start(int members, Subscribers subscribers) {
-      var topic = SpringCluster.events(members, subscribers, Shape.RECORD);
-      var transactions = new TransactionTemplate(new NoDatabase());
-      return number ->
-          transactions.executeWithoutResult(ThrowingConsumer.of(_ -> topic.publish(number)));
     }
   },
 
@@ -223,23 +207,6 @@ enum Contender {
     var channel = channels.get(0);
     return bytes ->
         channel.send(new BytesMessage(null, bytes).setFlag(Message.TransientFlag.DONT_LOOPBACK));
-  }
-
-  @SuppressWarnings("serial")
-  private static final class NoDatabase extends AbstractPlatformTransactionManager {
-    @Override
-    protected Object doGetTransaction() {
-      return this;
-    }
-
-    @Override
-    protected void doBegin(Object transaction, TransactionDefinition definition) {}
-
-    @Override
-    protected void doCommit(DefaultTransactionStatus status) {}
-
-    @Override
-    protected void doRollback(DefaultTransactionStatus status) {}
   }
 
   private static Receiver receiver(Topic.Receiver receiver) {
